@@ -124,7 +124,7 @@ public interface PeerTransport {
          */
         void connected(ReplicaId peer, @Nullable ClusterId clusterId);
 
-        /** The connection to {@code peer} broke, and no new one was accepted for a moment. Called once for each break. */
+        /** The connection to {@code peer} broke, and its address accepts no new one. Called at most once for each break. */
         void unreachable(ReplicaId peer);
 
         /** The reason why {@code peer} is not connected has changed. Not called when an attempt fails like the last. */

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.wire;
 
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -54,6 +55,7 @@ final class Guard {
     /** When the next handshake can begin: each one that has begun takes up its pause. */
     private long paidAtMillis;
     private Loop.@Nullable Timer nextHandshake;
+    private boolean stopped;
 
     /**
      * @param tls null to speak in plain text only
@@ -77,6 +79,11 @@ final class Guard {
      *        when it is known that there is none
      */
     void accept(Channel channel, Runnable protocol) {
+        if (stopped) {
+            // The pipeline is still empty.
+            var unused = channel.close();
+            return;
+        }
         if (strangers.size() >= strangersMax) {
             cutOffOldest();
         }
@@ -95,11 +102,13 @@ final class Guard {
         }
     }
 
-    /** Begins no more handshakes. */
+    /** Closes the unidentified connections, and all later ones. The server does not know those that wait for TLS. */
     void stop() {
+        stopped = true;
         if (nextHandshake != null) {
             nextHandshake.cancel();
         }
+        List.copyOf(strangers.values()).forEach(stranger -> cutOff(stranger.channel, "this node stops"));
     }
 
     /** The connection from {@code remote} has identified itself, and can stay. */

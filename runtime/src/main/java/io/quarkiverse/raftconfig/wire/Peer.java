@@ -19,11 +19,12 @@ import io.quarkiverse.raftconfig.ports.Loop;
  *
  * <pre>
  * no connection --dial--> connection --breaks--> dial at once:
- *        ^                                         TCP not accepted --> unreachable, reported once
- *        |                                         broken again     --> dial again at once, for one heartbeat interval
+ *        ^                                         broken again --> dial again at once, for one heartbeat interval
  *        +---- wait, longer each time, up to a second <---- any other failure
  * </pre>
  *
+ * After a break, the first attempt whose TCP is not accepted reports the peer as unreachable, however late that is.
+ * <p>
  * Both ends may dial at the same time. Each accepts the other's connection, and of two connections both use the one that the
  * smaller node id has dialled. The other one is closed later, so that messages in flight on it arrive.
  */
@@ -51,9 +52,9 @@ final class Peer implements Dial.Outcome {
     private long lastLost;
     /** Whether the peer refused the last attempt because another process has this node's identity. */
     private boolean refusesCopy;
-    /** The peer whose connection broke, until it is known whether it can be reached. */
+    /** The peer whose connection broke, until it is connected again or reported as unreachable. */
     private @Nullable ReplicaId broken;
-    private long brokenUntilMillis;
+    private long brokenAtMillis;
 
     Peer(Session session, NodeId id) {
         this.session = session;
@@ -172,7 +173,7 @@ final class Peer implements Dial.Outcome {
         }
         notConnected(why);
         broken = address == null ? null : connection.peer;
-        brokenUntilMillis = session.loop.nowMillis() + session.settings.heartbeatIntervalMillis();
+        brokenAtMillis = session.loop.nowMillis();
         failures = 0;
         cancelRetry();
         session.log.disconnected(connection, why);
@@ -201,9 +202,13 @@ final class Peer implements Dial.Outcome {
             return;
         }
         Dial attempt = new Dial(session, this, session.self.hello(id, lastLost), address,
-                broken == null ? CONNECT_MILLIS_MAX : session.settings.hintMillis());
+                hasJustBroken() ? session.settings.hintMillis() : CONNECT_MILLIS_MAX);
         dial = attempt;
         attempt.start();
+    }
+
+    private boolean hasJustBroken() {
+        return broken != null && session.loop.nowMillis() - brokenAtMillis < session.settings.heartbeatIntervalMillis();
     }
 
     @Override
@@ -256,7 +261,6 @@ final class Peer implements Dial.Outcome {
 
     private void waitAfterRefusal(String why) {
         notConnected(why);
-        broken = null;
         backOff();
     }
 
@@ -264,7 +268,6 @@ final class Peer implements Dial.Outcome {
     public void refused(Refusal refusal) {
         dial = null;
         refusesCopy = refusal == Refusal.SECOND_PROCESS;
-        broken = null;
         if (current != null) {
             return;
         }
@@ -290,11 +293,10 @@ final class Peer implements Dial.Outcome {
             if (current == null) {
                 backOff();
             }
-        } else if (lost != null && session.loop.nowMillis() < brokenUntilMillis) {
+        } else if (hasJustBroken()) {
             // A process that is being killed may still accept connections: dial again until it is clear.
             waitToDial(PROBE_PAUSE_MILLIS);
         } else {
-            broken = null;
             backOff();
         }
     }

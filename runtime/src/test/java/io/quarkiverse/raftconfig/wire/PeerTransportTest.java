@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -300,6 +301,47 @@ class PeerTransportTest {
     }
 
     @Test
+    void tellsThatAPeerIsGoneHoweverLongItTakesToCloseItsPort() throws IOException {
+        // given a peer that stops, and whose port accepts connections for two more heartbeat intervals
+        TransportNode a = node("a");
+        TransportNode b = node("b");
+        try (Relay port = new Relay(b.port())) {
+            a.connectTo(new TreeMap<>(Map.of(b.replica.node(), port.address())));
+            awaitConnected(a, b);
+            nodes.remove(b);
+            b.close();
+            soon().until(() -> !a.isConnectedWith(b));
+            soon().during(Duration.ofMillis(2L * TransportNode.settings(0).heartbeatIntervalMillis()))
+                    .until(() -> !a.isConnectedWith(b));
+
+            // when the port is closed
+        }
+
+        // then the peer is reported
+        soon().untilAsserted(() -> assertThat(a.unreachable).containsExactly(b.replica));
+    }
+
+    @Test
+    void tellsThatAPeerIsGoneAfterARefusal() throws IOException {
+        // given a peer that has stopped, and a node at its address that refuses
+        TransportNode a = node("a");
+        TransportNode b = node("b");
+        try (Relay port = new Relay(b.port())) {
+            a.connectTo(new TreeMap<>(Map.of(b.replica.node(), port.address())));
+            awaitConnected(a, b);
+            port.leadTo(node("c").port());
+            nodes.remove(b);
+            b.close();
+            soon().untilAsserted(() -> assertThat(a.reasons).anyMatch(reason -> reason.contains("another node")));
+
+            // when the port is closed
+        }
+
+        // then the peer is reported
+        soon().untilAsserted(() -> assertThat(a.unreachable).containsExactly(b.replica));
+    }
+
+    @Test
     void saysNothingOfAPeerWhoseConnectionWasResetButThatAccepts() throws IOException {
         // given two nodes connected through a network that resets
         TransportNode a = node("a");
@@ -554,6 +596,25 @@ class PeerTransportTest {
         assertThat(loop.isAlive()).isFalse();
         assertThat(ThreadsOfNodes.now()).isSubsetOf(before);
         new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+    }
+
+    @Test
+    void closesConnectionsWithoutAHandshakeWhenItStops() throws IOException {
+        // given a node that has accepted a silent connection, as a later connection shows, and would wait for an hour
+        TransportNode a = make("a", new WireSettings("127.0.0.1", 0, 500, 3_600_000, 3000, 8 << 20, 256)).open();
+        nodes.add(a);
+        try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), a.port())) {
+            TransportNode b = node("b");
+            b.connectTo(a);
+            awaitConnected(a, b);
+
+            // when it stops
+            a.stopTransport();
+
+            // then the other end does not have to wait
+            silent.setSoTimeout(20_000);
+            assertThat(silent.getInputStream().readAllBytes()).isEmpty();
+        }
     }
 
     @Test

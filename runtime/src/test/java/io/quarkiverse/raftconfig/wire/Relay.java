@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A network between two nodes that can be cut: passes TCP on to a port, until its connections are reset. */
 final class Relay implements AutoCloseable {
     private final ServerSocket server;
-    private final int target;
+    private volatile int target;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
     private final AtomicInteger accepted = new AtomicInteger();
@@ -37,6 +37,11 @@ final class Relay implements AutoCloseable {
 
     int accepted() {
         return accepted.get();
+    }
+
+    /** Passes new connections on to another port. */
+    void leadTo(int port) {
+        target = port;
     }
 
     /** Silently drops everything on its current connections; new ones work. */
@@ -62,14 +67,22 @@ final class Relay implements AutoCloseable {
             while (true) {
                 Socket near = server.accept();
                 accepted.incrementAndGet();
-                Socket far = new Socket(InetAddress.getLoopbackAddress(), target);
-                sockets.add(near);
-                sockets.add(far);
-                daemon(() -> pass(near, far));
-                daemon(() -> pass(far, near));
+                connect(near);
             }
         } catch (IOException e) {
             // Closed: the relay ends.
+        }
+    }
+
+    private void connect(Socket near) {
+        try {
+            Socket far = new Socket(InetAddress.getLoopbackAddress(), target);
+            sockets.add(near);
+            sockets.add(far);
+            daemon(() -> pass(near, far));
+            daemon(() -> pass(far, near));
+        } catch (IOException e) {
+            reset(near);
         }
     }
 

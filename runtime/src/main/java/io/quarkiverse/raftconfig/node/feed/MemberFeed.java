@@ -175,9 +175,10 @@ public final class MemberFeed {
     /** Closes the port and all links. From any thread; completes on the loop. */
     public CompletionStage<Void> close() {
         closed = true;
-        return CompletableFuture.runAsync(() -> {
+        return CompletableFuture.supplyAsync(() -> {
             tick.cancel();
             server.stop();
-        }, loop::execute).thenCompose(stopped -> transport.close());
+            return transport.close();
+        }, loop::execute).thenCompose(closing -> closing);
     }
 }
