@@ -40,7 +40,8 @@ final class Reading {
 
     @Nullable
     Property find(String name) {
-        Property property = names == null || names.test(name) ? state().find(name) : null;
+        Property stored = state().find(name);
+        Property property = stored != null && (names == null || names.test(name)) ? stored : null;
         seen.put(name, Optional.ofNullable(property));
         return property;
     }
