@@ -87,7 +87,7 @@ abstract sealed class RoleState permits Follower, PreCandidate, Candidate, Leade
         state.answer(new Answer.Refused(request.ticket(), Answer.Refusal.NOT_LEADER));
     }
 
-    /** {@code candidate} asks for PreVotes soon after the loss of the leader, and this node grants its own. */
+    /** Called when this node grants a PreVote to {@code candidate} soon after the loss of the leader. */
     RoleState giveWayTo(ReplicaId candidate) {
         return this;
     }

@@ -186,8 +186,8 @@ final class NextStart {
     }
 
     /**
-     * Groups of whole elements. Each also has what {@code root} can require, and the elements that a constraint may only allow
-     * together.
+     * Splits {@code names} into groups of whole elements. Each group also has the names that {@code root} can require, and all
+     * elements that a constraint checks together.
      */
     private List<Set<String>> inGroups(Set<String> names, MappingRoot root, PublishedState state) {
         if (names.size() <= NAMES_AT_ONCE) {

@@ -102,7 +102,7 @@ final class Guard {
         }
     }
 
-    /** Closes the unidentified connections, and all later ones. The server does not know those that wait for TLS. */
+    /** Closes the unidentified connections, and rejects new ones. Vert.x does not know those that wait for TLS yet. */
     void stop() {
         stopped = true;
         if (nextHandshake != null) {

@@ -131,15 +131,16 @@ class FeedTransportTest {
 
     @Test
     void endsLinksWhoseOtherEndIsSilentOrReadsNothing() throws IOException {
-        // given links that may be silent for 600 ms, with a silent follower, one that only sends, and a good one
-        FeedSettings impatient = FeedNode.settings(0, 600);
+        // given links that may be silent for three seconds, with a silent follower, one that only sends, and a good one
+        FeedSettings impatient = FeedNode.settings(0, 3000);
         FeedNode source = node("a", impatient).open();
+        FeedNode follower = node("b", impatient);
         try (Socket silent = greeted(source)) {
             FeedNode.End toSilent = accepted(source);
             try (Socket deaf = greeted(source)) {
                 soon().until(() -> source.accepted.size() == 2);
                 FeedNode.End toDeaf = source.accepted.get(1);
-                FeedNode.End good = node("b", impatient).follow(source);
+                FeedNode.End good = follower.follow(source);
                 toDeaf.run(() -> {
                     for (int i = 0; i < 100; i++) {
                         toDeaf.link.send(new byte[FeedLink.FRAME_BYTES_MAX]);

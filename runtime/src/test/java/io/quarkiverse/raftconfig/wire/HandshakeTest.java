@@ -160,9 +160,9 @@ class HandshakeTest {
         TransportNode first = node(id, 1, ONE);
         try (Relay ofFirst = new Relay(firstDials ? b.port() : first.port()); Relay ofCopy = new Relay(b.port())) {
             if (firstDials) {
-                first.connectTo(through(ofFirst, b));
+                first.connectThrough(ofFirst, b);
             } else {
-                b.connectTo(through(ofFirst, first));
+                b.connectThrough(ofFirst, first);
             }
             awaitConnected(first, b);
             int dialled = ofFirst.accepted();
@@ -170,7 +170,7 @@ class HandshakeTest {
             // when a process comes with the very identity of one of them
             long sinceNanos = System.nanoTime();
             TransportNode copy = node(id, 1, ONE);
-            copy.connectTo(through(ofCopy, b));
+            copy.connectThrough(ofCopy, b);
 
             // then it is refused, learns why, and waits longer between its attempts
             soon().untilAsserted(() -> assertThat(copy.notConnected().get(b.replica.node()))
@@ -238,12 +238,6 @@ class HandshakeTest {
 
         // then its earlier answers no longer count
         awaitConnected(copy, c);
-    }
-
-    private static SortedMap<NodeId, String> through(Relay relay, TransportNode to) {
-        SortedMap<NodeId, String> addresses = new TreeMap<>();
-        addresses.put(to.replica.node(), relay.address());
-        return addresses;
     }
 
     @Test
@@ -316,7 +310,7 @@ class HandshakeTest {
                 new Hello(1, 1, null, b.replica, a.replica.node(), b.transport.session().self.process, 5, 0, 2, List.of())))
                 .isEqualTo("ALREADY_CONNECTED");
 
-        // and when it presents that level, then it is accepted
+        // and when it says that it has lost that one, then it is accepted
         assertThat(dial(a,
                 new Hello(1, 1, null, b.replica, a.replica.node(), b.transport.session().self.process, 6, lost, 2, List.of())))
                 .isEqualTo("welcome");

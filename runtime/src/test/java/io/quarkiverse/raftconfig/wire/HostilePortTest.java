@@ -87,7 +87,7 @@ class HostilePortTest {
     @Test
     void cutsOffWhoSaysTooMuchBeforeTheHandshake() throws IOException {
         // given a port with a deadline that is far away
-        TransportNode patient = node("p", new WireSettings("127.0.0.1", 0, 500, 500, 60_000, 1 << 20, 8));
+        TransportNode patient = node("p", new WireSettings("127.0.0.1", 0, 500, 60_000, 60_000, 1 << 20, 8));
         byte[] ping = new byte[17];
         ping[2] = 8;
         ping[3] = 6;

@@ -86,12 +86,14 @@ class PeerRequestTest {
     @Test
     void aChunkOfASnapshotDelaysNobody() {
         // given a peer that answers questions, and takes its time with snapshots
-        List<PeerRequest> chunks = new CopyOnWriteArrayList<>();
+        List<Object> arrived = new CopyOnWriteArrayList<>();
         b.answers = (from, request) -> {
             if (request instanceof PeerRequest.InstallSnapshot) {
-                chunks.add(request);
+                arrived.addAll(b.messages);
+                arrived.add(request);
                 return new CompletableFuture<>();
             }
+            arrived.add(request);
             return CompletableFuture.completedFuture(new PeerResponse.ReadIndex(22));
         };
 
@@ -99,15 +101,18 @@ class PeerRequestTest {
         var chunk = new PeerRequest.InstallSnapshot(5, 3, SnapshotPoint.NONE, 5_000_000, 1, 0, Bytes.wrap(new byte[5_000_000]),
                 2);
         var heartbeat = new Message.Heartbeat(a.replica, b.replica, 3, 1, 0);
-        CompletableFuture<PeerResponse> taken = a.request(b, chunk, 60_000);
-        CompletableFuture<PeerResponse> answer = a.request(b, QUESTION, 5000);
-        a.send(heartbeat);
+        CompletableFuture<PeerResponse> answer = a.call(() -> {
+            a.transport.request(b.replica.node(), chunk, 60_000);
+            CompletableFuture<PeerResponse> asked = a.transport.request(b.replica.node(), QUESTION, 60_000)
+                    .toCompletableFuture();
+            a.transport.send(heartbeat);
+            return asked;
+        });
 
         // then these have come before it, for they are on other streams, and it comes whole
         assertThat(join(answer)).isEqualTo(new PeerResponse.ReadIndex(22));
-        soon().untilAsserted(() -> assertThat(b.messages).containsExactly(heartbeat));
-        soon().untilAsserted(() -> assertThat(chunks).containsExactly(chunk));
-        assertThat(taken).isNotDone();
+        soon().until(() -> arrived.contains(chunk));
+        assertThat(arrived).containsExactly(QUESTION, heartbeat, chunk);
     }
 
     @Test

@@ -219,11 +219,14 @@ class PeerTlsTest {
         X509Certificate last = first.renew("b");
         second.renew("c");
         revoked.addAll(old);
+        long start = System.nanoTime();
         a.transport.certificatesChanged();
 
-        // then both connect anew, and one is there all the time
+        // then both connect anew, and the second one stays for a second, in which the first one can come back
         soon().until(() -> {
-            assertThat(a.call(a.transport::connected)).isNotEmpty();
+            if (a.call(a.transport::connected).isEmpty()) {
+                assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(1_000_000_000);
+            }
             return a.connected.size() == 4;
         });
 

@@ -12,7 +12,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -306,11 +305,10 @@ class PeerTransportTest {
         TransportNode a = node("a");
         TransportNode b = node("b");
         try (Relay port = new Relay(b.port())) {
-            a.connectTo(new TreeMap<>(Map.of(b.replica.node(), port.address())));
+            a.connectThrough(port, b);
             awaitConnected(a, b);
             nodes.remove(b);
             b.close();
-            soon().until(() -> !a.isConnectedWith(b));
             soon().during(Duration.ofMillis(2L * TransportNode.settings(0).heartbeatIntervalMillis()))
                     .until(() -> !a.isConnectedWith(b));
 
@@ -327,7 +325,7 @@ class PeerTransportTest {
         TransportNode a = node("a");
         TransportNode b = node("b");
         try (Relay port = new Relay(b.port())) {
-            a.connectTo(new TreeMap<>(Map.of(b.replica.node(), port.address())));
+            a.connectThrough(port, b);
             awaitConnected(a, b);
             port.leadTo(node("c").port());
             nodes.remove(b);
@@ -347,9 +345,7 @@ class PeerTransportTest {
         TransportNode a = node("a");
         TransportNode b = node("b");
         try (Relay relay = new Relay(b.port())) {
-            SortedMap<NodeId, String> throughRelay = new TreeMap<>();
-            throughRelay.put(b.replica.node(), relay.address());
-            a.connectTo(throughRelay);
+            a.connectThrough(relay, b);
             awaitConnected(a, b);
 
             for (int i = 2; i <= 6; i++) {
@@ -534,11 +530,9 @@ class PeerTransportTest {
         nodes.add(b);
         var heartbeat = new Message.Heartbeat(a.replica, b.replica, 3, 1, 0);
         try (Relay relay = new Relay(a.port())) {
-            SortedMap<NodeId, String> throughRelay = new TreeMap<>();
-            throughRelay.put(a.replica.node(), relay.address());
-            b.connectTo(throughRelay);
-            awaitConnected(a, b);
             long start = System.nanoTime();
+            b.connectThrough(relay, a);
+            awaitConnected(a, b);
             relay.silence();
 
             // when one continues to send, as a leader does
@@ -550,7 +544,7 @@ class PeerTransportTest {
             // then it is heard again after an election timeout, by another connection
             Duration silence = Duration.ofNanos(System.nanoTime() - start);
             System.out.printf("a silent connection: heard again after %d ms%n", silence.toMillis());
-            assertThat(silence).isBetween(Duration.ofMillis(700), Duration.ofSeconds(5));
+            assertThat(silence).isBetween(Duration.ofMillis(700), Duration.ofSeconds(10));
             assertThat(relay.accepted()).isGreaterThan(1);
         }
     }

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.wire;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -110,6 +111,10 @@ class TransportNode implements PeerTransport.Listener, AutoCloseable {
             addresses.put(other.replica.node(), other.address());
         }
         connectTo(addresses);
+    }
+
+    void connectThrough(Relay relay, TransportNode other) {
+        connectTo(new TreeMap<>(Map.of(other.replica.node(), relay.address())));
     }
 
     void connectTo(SortedMap<NodeId, String> addresses) {

@@ -66,8 +66,12 @@ class VertxLoopTest {
         // given a task that is cancelled from another thread, and one from the loop
         List<String> ran = new ArrayList<>();
         CompletableFuture<Void> later = new CompletableFuture<>();
+        CompletableFuture<Void> cancelled = new CompletableFuture<>();
+        // The loop waits, so that the task can't run before it is cancelled.
+        loop.execute(cancelled::join);
         Loop.Timer one = loop.schedule(20, () -> ran.add("one"));
         one.cancel();
+        cancelled.complete(null);
         loop.execute(() -> loop.schedule(20, () -> ran.add("two")).cancel());
 
         // when the time of both has passed
