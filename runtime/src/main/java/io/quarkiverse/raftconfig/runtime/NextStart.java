@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -35,6 +36,7 @@ import io.quarkiverse.raftconfig.state.TrialOverlay;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.ConfigValidator;
+import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SecretKeys;
 import io.smallrye.config.SmallRyeConfig;
 
@@ -48,8 +50,8 @@ final class NextStart {
     /** How SmallRye Config reports a missing property, and a missing one to which the expression of another refers. */
     private static final Pattern MISSING = Pattern.compile(
             "SRCFG00014: The config property (.+?) is required|SRCFG00011: Could not expand value (.+?) in property");
-    /** A key that is the same without quotes. */
-    private static final Pattern NEEDLESS_QUOTES = Pattern.compile("\"([^\".\\[\\]]+)\"");
+    /** A segment of a name, without the indexes behind it. */
+    private static final Pattern SEGMENT = Pattern.compile("(?<=^|\\.)(?:\"[^\"]+\"|[^.\"\\[]+)");
     private static final String TOGETHER = ". Write or remove all parts that belong together in one request: PATCH /properties, a "
             + "transaction or an import";
     private static final String AFTER_ENDS = ". This concerns the time after the planned end of a temporary value: see GET /plans";
@@ -210,27 +212,35 @@ final class NextStart {
     }
 
     /**
-     * {@code fees.new} and {@code fees."new"} are one element. SmallRye Config reads it by one of the two names, and rejects
-     * the properties with the other.
+     * {@code fees.new}, {@code fees."new"} and {@code fees."new[1]"} are one element. SmallRye Config reads it by one of these
+     * names, and rejects the properties with the others.
      */
-    private static List<Violation> keysInTwoForms(NavigableSet<String> names, MappingRoot root, Set<String> written) {
+    private static List<Violation> keysInTwoForms(Set<String> names, MappingRoot root, Set<String> written) {
         List<Violation> problems = new ArrayList<>();
+        Map<String, String> firstByElement = new HashMap<>();
         for (String name : names) {
-            Matcher quoted = NEEDLESS_QUOTES.matcher(name);
-            while (quoted.find()) {
-                String plain = name.substring(0, quoted.start()) + quoted.group(1);
-                names.subSet(plain, true, plain + Character.MAX_VALUE, false).stream()
-                        .filter(it -> PropertyName.isBelow(plain, it)).findFirst()
-                        .ifPresent(other -> problems.add(written.contains(name) ? inTwoForms(name, other, root)
-                                : inTwoForms(other, name, root)));
+            Matcher segment = SEGMENT.matcher(name);
+            while (segment.find()) {
+                String element = name.substring(0, segment.start()) + '"' + key(segment, name);
+                String first = firstByElement.putIfAbsent(element, name);
+                if (first != null && !PropertyName.isBelow(name.substring(0, segment.end()), first)) {
+                    problems.add(written.contains(first) ? inTwoForms(first, name, root) : inTwoForms(name, first, root));
+                }
             }
         }
         return problems;
     }
 
+    /** An index in quotes only belongs to the key of a single value or a list, not to that of a group. */
+    private static String key(Matcher segment, String name) {
+        boolean isGroup = name.indexOf('.', segment.end()) > 0;
+        return isGroup ? PropertyName.keyOfGroup(segment.group()) : segment.group().replace("\"", "");
+    }
+
     private static Violation inTwoForms(String name, String other, MappingRoot root) {
-        return new Violation(PropertyName.printable(name), "has the same key as " + PropertyName.printable(other)
-                + ", but one is in quotes: " + root.declaredIn() + " needs the same form in all names");
+        return new Violation(PropertyName.printable(name), "has the same key as " + PropertyName.printable(other) + " for "
+                + root.declaredIn() + ": quotes make no difference, nor does an index in them. Use the same form in all "
+                + "names, or another key");
     }
 
     /**
@@ -270,7 +280,7 @@ final class NextStart {
         }
     }
 
-    /** The names below {@code prefix} and one of {@code parts} that have a value in the state that the source shows now. */
+    /** The names below {@code prefix} and one of {@code parts} that are set in the state that the source shows now. */
     private NavigableSet<String> names(String prefix, PublishedState state, Set<String> parts) {
         NavigableSet<String> stored = state.properties().navigableKeySet();
         NavigableSet<String> forProfiles = stored.subSet("%", true, "&", false).stream().map(PropertyName::withoutProfile)
@@ -281,7 +291,7 @@ final class NextStart {
                         .flatMap(it -> it.subSet(part, true, part + Character.MAX_VALUE, false).stream())
                         .filter(it -> PropertyName.isBelow(part, it)))
                 .collect(Collectors.toCollection(TreeSet::new));
-        names.removeIf(it -> valueOf(it) == null);
+        names.removeIf(it -> !isSet(it));
         return names;
     }
 
@@ -290,11 +300,20 @@ final class NextStart {
         if (names == null) {
             names = new TreeSet<>();
             config.getPropertyNames().forEach(names::add);
-            names.removeIf(it -> !(isMapped(Set.of(it)) || isRequired(Set.of(it)))
-                    || source.without(() -> valueOf(it)) == null);
+            names.removeIf(it -> !(isMapped(Set.of(it)) || isRequired(Set.of(it))) || !source.without(() -> isSet(it)));
             deployed = names;
         }
         return names;
+    }
+
+    /** A default does not count: that of {@code fees.*.visible} is found for every key, whether the element exists or not. */
+    private boolean isSet(String name) {
+        try {
+            ConfigValue value = config.getConfigValue(name);
+            return value.getValue() != null && value.getConfigSourceOrdinal() != Integer.MIN_VALUE;
+        } catch (NoSuchElementException e) {
+            return true;
+        }
     }
 
     /** Null for none. Empty if the name is there, but its expression refers to nothing. */

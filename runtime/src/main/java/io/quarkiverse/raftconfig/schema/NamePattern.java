@@ -6,6 +6,8 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.state.PropertyName;
+
 /**
  * Matches the names that belong to one declaration. As in SmallRye Config, {@code *} stands for one segment, quoted or not, and
  * {@code [*]} for any index. At the end of the name of an injected map, {@code *} stands for any text.
@@ -63,14 +65,17 @@ record NamePattern(String literalPrefix, Pattern pattern) {
         return matcher.matches() ? name.substring(0, matcher.end(matcher.groupCount())) : null;
     }
 
-    /** The outermost element in {@code name}: {@code fees.a} and {@code fees."a"}. Empty if the name does not match. */
+    /**
+     * Prefixes of the outermost element in {@code name}, in all forms of its key: {@code fees.a}, {@code fees."a"}, and
+     * {@code fees."a} for {@code fees."a[1]"}. Empty if the name does not match.
+     */
     List<String> outermostElement(String name) {
         Matcher matcher = pattern.matcher(name);
         if (!matcher.matches()) {
             return List.of();
         }
         String list = name.substring(0, matcher.start(1));
-        String key = matcher.group(1).replace("\"", "");
-        return List.of(list + key, list + '"' + key + '"');
+        String key = PropertyName.keyOfGroup(matcher.group(1));
+        return List.of(list + key, list + '"' + key + '"', list + '"' + key);
     }
 }

@@ -125,6 +125,12 @@ public final class PropertyName {
         return name.substring(start);
     }
 
+    /** The key by which a mapping reads a group from a map: {@code a} for {@code a}, {@code "a"} and {@code "a[1]"}. */
+    public static String keyOfGroup(String segment) {
+        String key = segment.replace("\"", "");
+        return key.endsWith("]") ? key.replaceFirst("\\[\\d+]$", "") : key;
+    }
+
     /** What contains {@code name}: {@code a.b} for {@code a.b.c} and {@code a.b[0]}; empty for a single segment. */
     public static String around(String name) {
         boolean quoted = false;

@@ -33,6 +33,7 @@ import io.quarkiverse.raftconfig.state.Proposal;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkus.test.QuarkusUnitTest;
+import io.restassured.response.Response;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -46,6 +47,8 @@ class AcceptedWritesTest {
     private static final int SEEDS = Integer.getInteger("raft.writes.seeds", 10);
     private static final long FIRST = Long.getLong("raft.writes.first", 1);
     private static final int WRITES = 60;
+    /** Each is wrong for some names. */
+    private static final List<String> WRONG_VALUES = List.of("", "101", "no");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Path DIRECTORY = StoredState.newDirectory();
 
@@ -54,10 +57,16 @@ class AcceptedWritesTest {
             List.of("catalog.fees.new.percent", "catalog.fees.new.label", "catalog.fees.new.visible"),
             List.of("catalog.fees.\"a.b\".percent", "catalog.fees.\"a.b\".label"),
             List.of("catalog.fees.old.percent", "catalog.fees.old.label"),
+            List.of("catalog.fees.\"old[1]\".percent", "catalog.fees.\"old[1]\".label"),
+            List.of("catalog.fees.\"a.b[1]\".percent", "catalog.fees.\"a.b[1]\".label"),
+            List.of("catalog.fees.new.by-country.\"at[0]\".key-file", "catalog.fees.new.by-country.\"at[0]\".cert"),
+            List.of("catalog.notes.\"a\"", "catalog.notes.\"a[0]\"", "catalog.notes.\"a[1]\""),
+            List.of("regions.\"at[0]\".language", "regions.\"home[0]\".language", "regions.home.language"),
             List.of("catalog.fees.old.tls.key-file", "catalog.fees.old.tls.cert"),
             List.of("catalog.fees.new.by-country.at.key-file", "catalog.fees.new.by-country.at.cert"),
             List.of("catalog.fees.deployed.percent", "catalog.fees.deployed.label", "%test.catalog.fees.deployed.label"),
             List.of("%test.catalog.fees.new.percent", "%prod.catalog.fees.new.label", "%test.catalog.tls.cert"),
+            List.of("%prod.catalog.fees.new.visible", "%prod.catalog.shelves.low.places"),
             List.of("catalog.steps[0].percent", "catalog.steps[0].label"),
             List.of("catalog.steps[1].percent", "catalog.steps[1].label"),
             List.of("catalog.tls.key-file", "catalog.tls.cert"),
@@ -95,7 +104,8 @@ class AcceptedWritesTest {
         APPROVE(true),
         SINGLE(false),
         IMPORT(false),
-        REPLACE(true),
+        /** Keeps secrets and temporary values that the file does not have. */
+        REPLACE(false),
         SKIP_REFUSED(false);
 
         /** Whether it makes exactly the changes that it gets. */
@@ -110,9 +120,10 @@ class AcceptedWritesTest {
     void theApplicationStartsWithWhateverTheStoreAccepts() {
         int accepted = 0;
         int rejected = 0;
+        long beginning = NextStartTest.STORED.size();
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
             // given a state with which the application starts
-            store.rollback(NextStartTest.STORED.size(), "", WriteOptions.DEFAULTS);
+            beginning = store.rollback(beginning, "", WriteOptions.DEFAULTS);
             Random random = new Random(seed);
             for (int i = 0; i < WRITES; i++) {
                 // when somebody writes anything
@@ -120,11 +131,14 @@ class AcceptedWritesTest {
                 Way way = Way.values()[random.nextInt(Way.values().length)];
                 Map<String, String> before = stored();
                 Map<String, String> wanted = after(changes);
-                boolean isAccepted = write(way, changes);
+                String refusal = write(way, changes);
+                boolean isAccepted = refusal == null;
 
                 // then it is accepted if, and only if, the application starts with it
-                String what = "seed " + seed + ", write " + i + ": " + way + " " + changes;
-                if (way.isExact) {
+                String what = "seed " + seed + ", write " + i + ": " + way + " " + changes + " in " + before + ": " + refusal;
+                if (refusal != null && isBeyondTheNextStart(refusal, changes)) {
+                    assertThat(stored()).as(what).isEqualTo(before);
+                } else if (way.isExact) {
                     String obstacle = obstacle(wanted);
                     assertThat(isAccepted).as(what + ": " + obstacle).isEqualTo(obstacle == null);
                     assertThat(stored()).as(what).isEqualTo(isAccepted ? wanted : before);
@@ -137,6 +151,11 @@ class AcceptedWritesTest {
         }
         assertThat(accepted).isGreaterThan(SEEDS * WRITES / 10);
         assertThat(rejected).isGreaterThan(SEEDS * WRITES / 10);
+    }
+
+    /** The store also rejects a wrong value that another name hides, and what would break when temporary values end. */
+    private static boolean isBeyondTheNextStart(String refusal, Map<String, @Nullable String> changes) {
+        return WRONG_VALUES.stream().anyMatch(changes::containsValue) || refusal.contains("after the planned end");
     }
 
     private static Map<String, @Nullable String> changes(Random random) {
@@ -155,22 +174,25 @@ class AcceptedWritesTest {
         return changes;
     }
 
-    /** Usually valid. */
+    /** Usually valid. Never the name of a host: only a name server knows whether the application starts with it. */
     private static String value(String name, Random random) {
         if (name.endsWith("visible")) {
             return "true";
+        } else if (name.endsWith("host")) {
+            return "10.0.0." + random.nextInt(9);
         } else if (random.nextInt(15) == 0 && !name.startsWith("%prod")) {
-            return List.of("", "101", "no").get(random.nextInt(3));
+            return WRONG_VALUES.get(random.nextInt(WRONG_VALUES.size()));
         }
-        return name.endsWith("host") ? "10.0.0." + random.nextInt(9) : String.valueOf(random.nextInt(100));
+        return String.valueOf(random.nextInt(100));
     }
 
-    private boolean write(Way way, Map<String, @Nullable String> changes) {
+    /** Why the write was rejected; null if it was accepted. */
+    private @Nullable String write(Way way, Map<String, @Nullable String> changes) {
         try {
             switch (way) {
                 case PATCH -> {
-                    return isDone(given().contentType("application/merge-patch+json").header("If-Match", "*").body(changes)
-                            .patch("/raft-config/v1/properties").statusCode());
+                    return refusal(given().contentType("application/merge-patch+json").header("If-Match", "*").body(changes)
+                            .patch("/raft-config/v1/properties"));
                 }
                 case APPLY -> store.apply(asChanges(changes));
                 case TRANSACT -> store.transact(Comparison.when("never", Expectation.absent()).then(asChanges(changes)));
@@ -193,27 +215,25 @@ class AcceptedWritesTest {
                 case REPLACE -> {
                     return imports(new TreeMap<>(after(changes)), "replace", null);
                 }
-                case SKIP_REFUSED -> {
-                    boolean isDone = imports(changes, "merge", "refused");
-                    assertThat(isDone).as("it leaves out what would be rejected").isTrue();
-                }
+                case SKIP_REFUSED ->
+                    assertThat(imports(changes, "merge", "refused")).as("it leaves out what would be rejected").isNull();
             }
-            return true;
+            return null;
         } catch (Refused e) {
-            return false;
+            return e.violations().toString();
         }
     }
 
-    private static boolean isDone(int status) {
-        assertThat(status).isIn(200, 201, 422);
-        return status != 422;
+    private static @Nullable String refusal(Response response) {
+        assertThat(response.statusCode()).isIn(200, 201, 422);
+        return response.statusCode() == 422 ? response.asString() : null;
     }
 
-    private static boolean imports(Map<String, @Nullable String> file, String mode, @Nullable String skip) {
+    private static @Nullable String imports(Map<String, @Nullable String> file, String mode, @Nullable String skip) {
         Map<String, String> values = present(file);
         var request = given().contentType("application/json").header("If-Match", "*").queryParam("mode", mode)
                 .body(values);
-        return isDone((skip == null ? request : request.queryParam("skip", skip)).post("/raft-config/v1/import").statusCode());
+        return refusal((skip == null ? request : request.queryParam("skip", skip)).post("/raft-config/v1/import"));
     }
 
     private static Map<String, String> present(Map<String, @Nullable String> changes) {

@@ -35,7 +35,8 @@ class NextStartTest {
     private static final String ALL = V1 + "properties";
     private static final Path DIRECTORY = StoredState.newDirectory();
     static final Map<String, String> STORED = Map.of("catalog.currency", "EUR", "limits.most", "5", "shop.name", "Cups",
-            "shop.tags[0]", "new", "shop.town", "Graz", "catalog.fees.old.percent", "1", "catalog.fees.old.label", "Old");
+            "shop.tags[0]", "new", "shop.town", "Graz", "catalog.fees.old.percent", "1", "catalog.fees.old.label", "Old",
+            "catalog.fees.hidden.percent", "0", "catalog.fees.hidden.label", "Hidden", "catalog.fees.hidden.visible", "false");
     static final Map<String, String> DEPLOYED = Map.of("catalog.title", "All", "catalog.colors[0]", "red", "shop.country", "AT",
             "shop.address",
             "Main Square, ${shop.town}", "catalog.fees.deployed.label", "Deployed", "catalog.fees.deployed.percent", "1");
@@ -123,6 +124,21 @@ class NextStartTest {
         patch(replacing).statusCode(name.contains("deployed") ? 422 : 200);
     }
 
+    @ParameterizedTest
+    @CsvSource({ "size, \"size[1]\"", "\"size[1]\", size", "\"size[1]\", \"size[2]\"", "\"a.b[1]\", \"a.b\"",
+            "\"[1]\", \"[2]\"" })
+    void keysOfGroupsMustDifferInMoreThanAnIndex(String first, String second) {
+        // given an element
+        patch(Map.of("catalog.fees." + first + ".percent", "5", "catalog.fees." + first + ".label", "x")).statusCode(200);
+
+        // when another one has the same key but for an index, then SmallRye Config would read only one of them
+        patch(Map.of("catalog.fees." + second + ".percent", "5", "catalog.fees." + second + ".label", "x")).statusCode(422)
+                .body("violations[0].message", containsString("has the same key as catalog.fees." + first));
+
+        // and in a map of single values it reads both
+        patch(Map.of("catalog.notes." + first, "x", "catalog.notes." + second, "x")).statusCode(200);
+    }
+
     @Test
     void whatAnotherSourceHasCanBeRemoved() {
         for (String name : List.of("shop.country", "catalog.title", "catalog.fees.deployed.label")) {
@@ -130,6 +146,30 @@ class NextStartTest {
             when().delete(ALL + "/{name}", name).then().statusCode(200);
         }
         put("catalog.fees.deployed.percent", "7").statusCode(201);
+    }
+
+    @Test
+    void anElementCanBeRemovedThoughAPartHasADefault() {
+        patch(removal("catalog.fees.hidden.percent", "catalog.fees.hidden.label", "catalog.fees.hidden.visible"))
+                .statusCode(200);
+    }
+
+    @Test
+    void aDefaultMakesNoElementOfAnotherProfileExist() {
+        put("%prod.catalog.fees.new.visible", "false").statusCode(201);
+    }
+
+    @Test
+    void aDefaultMakesNoPlannedElementExist() {
+        // given an element that begins later, with a part that has a default
+        Map<String, String> element = Map.of("catalog.fees.soon.percent", "5", "catalog.fees.soon.label", "Soon",
+                "catalog.fees.soon.visible", "false");
+        given().contentType("application/merge-patch+json").body(element).queryParam("at", "1h").patch(ALL).then()
+                .statusCode(202);
+
+        // then the mapping does not count as broken, so half an element is still rejected
+        put("catalog.fees.new.percent", "5").statusCode(422).body("violations.field", contains("catalog.fees.new.label"));
+        element.keySet().forEach(name -> when().delete(V1 + "plans/{name}", name).then().statusCode(200));
     }
 
     @Test
