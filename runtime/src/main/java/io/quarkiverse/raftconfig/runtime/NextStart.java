@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.NoSuchElementException;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.SortedMap;
@@ -19,11 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.eclipse.microprofile.config.spi.Converter;
-import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.schema.CheckedTypes;
 import io.quarkiverse.raftconfig.schema.Declaration;
+import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.MappingRoot;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
@@ -42,9 +41,9 @@ import io.smallrye.config.SmallRyeConfig;
 
 /**
  * Finds out whether the application on this node could still start after a write. For that it does what the start does: it
- * builds each mapping that the write concerns, and looks up the required properties, with the stored values and all other
- * sources. What the application sees now does not count: it may try other values, or have been started without some.
- * Thread-safe.
+ * builds each mapping that the write concerns, looks up the required properties, and expands expressions, with the stored
+ * values and all other sources. What the application sees now does not count: it may try other values, or have been started
+ * without some. Thread-safe.
  */
 final class NextStart {
     /** How SmallRye Config reports a missing property, and a missing one to which the expression of another refers. */
@@ -65,14 +64,14 @@ final class NextStart {
     private final Schema schema;
     private final SmallRyeConfig config;
     private final RaftConfigSource source;
+    private final OtherSources others;
+    private final DeclaredValues values;
     private final ConfigValidator validator;
     private final ClassLoader application;
     private final List<Declaration> required;
     private final Map<MappingRoot, ConfigClass> types = new ConcurrentHashMap<>();
     /** Those that SmallRye Config discovers: it would search for them at each write. */
     private final Converter<?>[] converters;
-    /** The names with a value in other sources. Collected once: a write must not look through all names of the store. */
-    private volatile @Nullable NavigableSet<String> deployed;
 
     /** Something that the application needs to start. */
     private interface Need {
@@ -85,11 +84,13 @@ final class NextStart {
      * @param validator checks the constraints of mappings
      * @param application loads the application's classes
      */
-    NextStart(Schema schema, SmallRyeConfig config, RaftConfigSource source, ConfigValidator validator,
-            ClassLoader application) {
+    NextStart(Schema schema, SmallRyeConfig config, RaftConfigSource source, DeclaredValues values,
+            ConfigValidator validator, ClassLoader application) {
         this.schema = schema;
         this.config = config;
         this.source = source;
+        this.others = new OtherSources(config, source, schema);
+        this.values = values;
         this.validator = validator;
         this.application = application;
         this.converters = ServiceLoader.load(Converter.class, application).stream().map(ServiceLoader.Provider::get)
@@ -99,16 +100,10 @@ final class NextStart {
 
     /** Whether {@link #problems} could find one. */
     boolean mayDependOn(Change change) {
-        Set<String> names = schema.readWith(change.name());
-        return isMapped(names) || (change.value() == null && isRequired(names));
-    }
-
-    private boolean isMapped(Set<String> names) {
-        return schema.roots().stream().anyMatch(it -> isBelow(it.prefix(), names));
-    }
-
-    private boolean isRequired(Set<String> names) {
-        return required.stream().anyMatch(it -> isBelow(it.name(), names));
+        String name = PropertyName.withoutProfile(change.name());
+        return schema.roots().stream().anyMatch(it -> PropertyName.isBelow(it.prefix(), name))
+                || (change.value() == null && required.stream().anyMatch(it -> PropertyName.isBelow(it.name(), name)))
+                || others.expressionsAfter(change).findAny().isPresent();
     }
 
     /**
@@ -126,9 +121,15 @@ final class NextStart {
     }
 
     private List<Violation> problemsNow(List<Change> changes, PublishedState before) {
-        Set<String> names = changes.stream().flatMap(it -> schema.readWith(it.name()).stream())
-                .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> names = new TreeSet<>();
         List<Need> needs = new ArrayList<>();
+        for (Change change : changes) {
+            names.add(PropertyName.withoutProfile(change.name()));
+            others.expressionsAfter(change).forEach(reader -> {
+                names.add(reader);
+                needs.add((state, parts) -> problems(reader, change, state));
+            });
+        }
         schema.roots().stream().filter(it -> isBelow(it.prefix(), names)).forEach(it -> needs.add(
                 (state, parts) -> problems(it, state, parts, names)));
         required.stream().filter(it -> isBelow(it.name(), names))
@@ -144,10 +145,24 @@ final class NextStart {
         return names.stream().anyMatch(it -> PropertyName.isBelow(prefix, it));
     }
 
+    /** What is wrong with the value of {@code reader}, whose expression {@code change} concerns. */
+    private List<Violation> problems(String reader, Change change, PublishedState state) {
+        ConfigValue value = showing(state, () -> config.getConfigValue(reader));
+        if (value.hasProblems()) {
+            // The default of an injection point does not replace an expression that refers to nothing.
+            return schema.declarationsOf(reader).stream().filter(it -> !it.mapped() && !it.optional())
+                    .map(it -> missing(reader, it.declaredBy(), "")).toList();
+        }
+        List<String> problems = value.getValue() == null ? List.of() : values.problemsWhereDeclared(reader, value.getValue());
+        return problems.stream().map(it -> new Violation(PropertyName.printable(change.name()),
+                "changes what the expression of " + PropertyName.printable(reader) + " gives, and that " + it)).toList();
+    }
+
     /** An injected list or map may also be there by element. */
     private List<Violation> problems(Declaration property, PublishedState state) {
         boolean isThere = showing(state, () -> (property.type().hasSeveral() ? names(property.name(), state, ALL)
-                : Set.of(property.name())).stream().map(this::valueOf).anyMatch(it -> it != null && !it.isEmpty()));
+                : Set.of(property.name())).stream().map(it -> config.getConfigValue(it).getValue())
+                .anyMatch(it -> it != null && !it.isEmpty()));
         return isThere ? List.of() : List.of(missing(property.name(), property.declaredBy(), ""));
     }
 
@@ -215,10 +230,14 @@ final class NextStart {
      * {@code fees.new}, {@code fees."new"} and {@code fees."new[1]"} are one element. SmallRye Config reads it by one of these
      * names, and rejects the properties with the others.
      */
-    private static List<Violation> keysInTwoForms(Set<String> names, MappingRoot root, Set<String> written) {
+    private List<Violation> keysInTwoForms(Set<String> names, MappingRoot root, Set<String> written) {
         List<Violation> problems = new ArrayList<>();
         Map<String, String> firstByElement = new HashMap<>();
         for (String name : names) {
+            if (schema.declarationsOf(name).isEmpty()) {
+                // The key of a single value may have dots. Then its segments are no keys.
+                continue;
+            }
             Matcher segment = SEGMENT.matcher(name);
             while (segment.find()) {
                 String element = name.substring(0, segment.start()) + '"' + key(segment, name);
@@ -233,14 +252,13 @@ final class NextStart {
 
     /** An index in quotes only belongs to the key of a single value or a list, not to that of a group. */
     private static String key(Matcher segment, String name) {
-        boolean isGroup = name.indexOf('.', segment.end()) > 0;
+        boolean isGroup = name.startsWith(".", segment.end());
         return isGroup ? PropertyName.keyOfGroup(segment.group()) : segment.group().replace("\"", "");
     }
 
     private static Violation inTwoForms(String name, String other, MappingRoot root) {
-        return new Violation(PropertyName.printable(name), "has the same key as " + PropertyName.printable(other) + " for "
-                + root.declaredIn() + ": quotes make no difference, nor does an index in them. Use the same form in all "
-                + "names, or another key");
+        return new Violation(PropertyName.printable(name), "has the same key as " + PropertyName.printable(other) + ": "
+                + root.declaredIn() + " would read only one of them. Use the same form in all names, or another key");
     }
 
     /**
@@ -287,41 +305,11 @@ final class NextStart {
                 .collect(Collectors.toCollection(TreeSet::new));
         NavigableSet<String> names = parts.stream().map(it -> PropertyName.isBelow(it, prefix) ? prefix : it)
                 .filter(it -> PropertyName.isBelow(prefix, it)).distinct()
-                .flatMap(part -> Stream.of(stored, forProfiles, deployed())
+                .flatMap(part -> Stream.of(stored, forProfiles, others.names())
                         .flatMap(it -> it.subSet(part, true, part + Character.MAX_VALUE, false).stream())
                         .filter(it -> PropertyName.isBelow(part, it)))
                 .collect(Collectors.toCollection(TreeSet::new));
-        names.removeIf(it -> !isSet(it));
+        names.removeIf(it -> !others.isSet(it));
         return names;
-    }
-
-    private NavigableSet<String> deployed() {
-        NavigableSet<String> names = deployed;
-        if (names == null) {
-            names = new TreeSet<>();
-            config.getPropertyNames().forEach(names::add);
-            names.removeIf(it -> !(isMapped(Set.of(it)) || isRequired(Set.of(it))) || !source.without(() -> isSet(it)));
-            deployed = names;
-        }
-        return names;
-    }
-
-    /** A default does not count: that of {@code fees.*.visible} is found for every key, whether the element exists or not. */
-    private boolean isSet(String name) {
-        try {
-            ConfigValue value = config.getConfigValue(name);
-            return value.getValue() != null && value.getConfigSourceOrdinal() != Integer.MIN_VALUE;
-        } catch (NoSuchElementException e) {
-            return true;
-        }
-    }
-
-    /** Null for none. Empty if the name is there, but its expression refers to nothing. */
-    private @Nullable String valueOf(String name) {
-        try {
-            return config.getConfigValue(name).getValue();
-        } catch (NoSuchElementException e) {
-            return "";
-        }
     }
 }

@@ -90,7 +90,7 @@ public class RaftConfigProducers {
     ConfigClient client(Node node, Schema schema, DeclaredValues values, Validator validator, CallingThread thread) {
         RunningNode running = RaftConfigHolder.running();
         Settings settings = running.settings();
-        NextStart start = running.nextStart(schema, config(), new MappingValidator(() -> validator));
+        NextStart start = running.nextStart(schema, config(), values, new MappingValidator(() -> validator));
         WriteRules rules = new WriteRules(settings.writeLimits(), new WriteRules.ValueRules() {
             @Override
             public List<String> problems(String name, String value) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,23 +52,36 @@ final class References {
      * @param source that the application's {@code config} has
      */
     static void restrict(SmallRyeConfig config, RaftConfigSource source, NameRules rules, Schema schema) {
+        byProperty(config, source, schema, rules::isRestricted).forEach((name, found) -> {
+            // ${${name}} may mean everything, but not everything can be restricted.
+            found.remove(ANY);
+            rules.restrictReferences(name, found, schema.effect(name) != Effect.RESTART);
+        });
+    }
+
+    /**
+     * For each of {@code properties} that has an expression in another source, the names that it may refer to, as globs.
+     *
+     * @param source that the application's {@code config} has
+     */
+    static Map<String, Set<String>> byProperty(SmallRyeConfig config, RaftConfigSource source, Schema schema,
+            Predicate<String> properties) {
         Set<String> names = new HashSet<>();
         config.getPropertyNames().forEach(names::add);
         // Some sources don't list their names.
         schema.declarations().forEach(it -> names.add(it.name()));
         // Replicated values have no expressions, but hide those that come back when they are removed.
-        source.without(() -> SecretKeys.doUnlocked(() -> Expressions.withoutExpansion(() -> {
+        return source.without(() -> SecretKeys.doUnlocked(() -> Expressions.withoutExpansion(() -> {
+            Map<String, Set<String>> references = new HashMap<>();
             for (String name : names) {
-                String text = rules.isRestricted(name) ? config.getConfigValue(name).getValue() : null;
+                String text = properties.test(name) ? config.getConfigValue(name).getValue() : null;
                 if (text != null && text.contains("${")) {
                     Set<String> found = in(text, config::getConfigValue);
                     found.addAll(new References(config::getConfigValue, names).of(text));
-                    // ${${name}} may mean everything, but not everything can be restricted.
-                    found.remove(ANY);
-                    rules.restrictReferences(name, found, schema.effect(name) != Effect.RESTART);
+                    references.put(name, found);
                 }
             }
-            return names;
+            return references;
         })));
     }
 

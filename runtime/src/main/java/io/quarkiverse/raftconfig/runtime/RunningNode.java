@@ -28,6 +28,7 @@ import io.quarkiverse.raftconfig.ports.NodeListener;
 import io.quarkiverse.raftconfig.ports.NodeStatus;
 import io.quarkiverse.raftconfig.ports.WorkTimes;
 import io.quarkiverse.raftconfig.runtime.RaftConfigSettings.Health.Readiness;
+import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.secrets.Encryption;
 import io.quarkiverse.raftconfig.source.Forms;
@@ -258,8 +259,8 @@ final class RunningNode implements NodeHealth, AutoCloseable {
         return new Shadows(config, Objects.requireNonNull(source));
     }
 
-    NextStart nextStart(Schema schema, SmallRyeConfig config, ConfigValidator validator) {
-        return new NextStart(schema, config, Objects.requireNonNull(source), validator, application());
+    NextStart nextStart(Schema schema, SmallRyeConfig config, DeclaredValues values, ConfigValidator validator) {
+        return new NextStart(schema, config, Objects.requireNonNull(source), values, validator, application());
     }
 
     LiveValues liveValues() {

@@ -123,7 +123,8 @@ final class SettingsReader {
                     .withConverter(MemorySize.class, Integer.MAX_VALUE, SettingsReader::size)
                     .withCustomizers(new QuarkusConfigBuilderCustomizer())
                     .withProfiles(profiles)
-                    .withSources(new ResolvedSource(names, context::getValue))
+                    // An expression may refer to a source that is not there yet.
+                    .withSources(new ResolvedSource(names, it -> value(context, it) == null ? null : context.getValue(it)))
                     .withMapping(type, prefix)
                     .build();
             return config.getConfigMapping(type, prefix);

@@ -67,7 +67,8 @@ record NamePattern(String literalPrefix, Pattern pattern) {
 
     /**
      * Prefixes of the outermost element in {@code name}, in all forms of its key: {@code fees.a}, {@code fees."a"}, and
-     * {@code fees."a} for {@code fees."a[1]"}. Empty if the name does not match.
+     * {@code fees."a}, because {@code fees."a[1]"} is {@linkplain PropertyName#isBelow below} it. Empty if the name does not
+     * match.
      */
     List<String> outermostElement(String name) {
         Matcher matcher = pattern.matcher(name);

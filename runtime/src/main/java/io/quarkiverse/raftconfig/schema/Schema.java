@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -105,21 +104,22 @@ public final class Schema {
         return found;
     }
 
-    /**
-     * The plain name, and those of properties whose deployed value has an expression that refers to it: a change of it changes
-     * them, too.
-     */
-    public Set<String> readWith(String name) {
-        Set<String> names = new LinkedHashSet<>();
-        addReadWith(PropertyName.withoutProfile(name), names);
-        return names;
+    /** Whether the application declares {@code name}, or has a mapping with a prefix of it. */
+    public boolean isRead(String name) {
+        for (MappingRoot root : roots) {
+            if (PropertyName.isBelow(root.prefix(), name)) {
+                return true;
+            }
+        }
+        return !declarationsOf(name).isEmpty();
     }
 
-    private void addReadWith(String name, Set<String> names) {
-        if (names.add(name)) {
-            declarationsOf(name).stream().filter(it -> it.declaredIn().equals(Declaration.CONFIGURATION))
-                    .forEach(it -> addReadWith(PropertyName.withoutProfile(it.member()), names));
-        }
+    /**
+     * The map or list for which a declared name stands: {@code fees} for {@code fees.*.label}. Other names stay as they are.
+     */
+    public static String withoutWildcards(String declared) {
+        return NamePattern.isWild(declared) ? NamePattern.of(declared, true).literalPrefix().replaceFirst("\\.$", "")
+                : declared;
     }
 
     /** The innermost element of a list or map in a mapping that contains {@code name}; the plain name if there is none. */

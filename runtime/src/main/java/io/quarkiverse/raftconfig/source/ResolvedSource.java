@@ -20,10 +20,10 @@ import io.smallrye.config.SmallRyeConfigBuilder;
  */
 public final class ResolvedSource implements ConfigValueConfigSource {
     private final Set<String> names = new HashSet<>();
-    private final Function<String, ConfigValue> values;
+    private final Function<String, @Nullable ConfigValue> values;
 
     /** @param values looks up a value in the other configuration; also called for names that are not listed */
-    public ResolvedSource(Iterable<String> names, Function<String, ConfigValue> values) {
+    public ResolvedSource(Iterable<String> names, Function<String, @Nullable ConfigValue> values) {
         names.forEach(this.names::add);
         this.values = values;
     }
@@ -44,7 +44,8 @@ public final class ResolvedSource implements ConfigValueConfigSource {
     @Override
     public @Nullable ConfigValue getConfigValue(String name) {
         ConfigValue value = name.equals(SmallRyeConfig.SMALLRYE_CONFIG_MAPPING_VALIDATE_UNKNOWN) ? null : values.apply(name);
-        return value == null || value.getValue() == null ? null : value;
+        // An expression that refers to nothing is an error, also where a mapping has a default.
+        return value == null || (value.getValue() == null && !value.hasProblems()) ? null : value;
     }
 
     @Override

@@ -33,6 +33,7 @@ import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.test.QuarkusUnitTest;
@@ -134,12 +135,13 @@ class LiveValueTest {
 
     @Test
     void aValueThatCannotBeUsedLeavesTheLastGoodOne() {
-        // given a number that depends on a property that the application does not declare
-        store.put("currency.rate", "2");
+        // given a number that depends on another property, which was no number while a stored value hid it
+        long wrong = store.apply(Changes.none().put("shop.rate", "1").put("currency.rate", "two")).revision();
+        store.apply(Changes.none().remove("shop.rate").put("currency.rate", "2"));
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(shop.rate.get()).isEqualTo(2));
 
-        // when this is not a number any more
-        store.put("currency.rate", "two");
+        // when a rollback brings that back
+        store.rollback(wrong, "currency.", WriteOptions.DEFAULTS);
 
         // then reads do not fail
         await().atMost(ONE_MINUTE).until(shop.rate::isStale);
