@@ -34,6 +34,7 @@ import io.smallrye.config.WithDefault;
 
 /** The next start also depends on deployed values and defaults, and on the stored names that their expressions refer to. */
 class NextStartWithOtherSourcesTest {
+    private static final Duration ONE_MINUTE = Duration.ofMinutes(1);
     private static final Path DIRECTORY = StoredState.newDirectory();
     private static final Map<String, String> STORED = Stream
             .of("pool.servers.main.host", "base.url", "base.zone", "base.mirror",
@@ -111,13 +112,15 @@ class NextStartWithOtherSourcesTest {
     void aLiveMappingKeepsItsValuesWhileAnExpressionRefersToNothing() {
         // given an earlier state in which a stored value hid the expression
         long hidden = store.apply(Changes.none().put("pool.url", "hiding").remove("base.url")).revision();
+        await().atMost(ONE_MINUTE).until(() -> pool.get().url().equals("hiding"));
         store.apply(Changes.none().remove("pool.url").put("base.url", "u"));
+        await().atMost(ONE_MINUTE).until(() -> pool.get().url().equals("u"));
 
         // when a rollback, which is never rejected, removes what the expression needs
         store.rollback(hidden, "base.url", WriteOptions.DEFAULTS);
 
         // then the text of the expression does not become the value
-        await().atMost(Duration.ofMinutes(1)).until(pool::isStale);
+        await().atMost(ONE_MINUTE).until(pool::isStale);
         assertThat(pool.get().url()).isEqualTo("u");
     }
 
