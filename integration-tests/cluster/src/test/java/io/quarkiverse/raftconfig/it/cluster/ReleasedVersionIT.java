@@ -197,6 +197,7 @@ class ReleasedVersionIT {
         List<Replica> replicas = fleet.running(released).inPlainText().found("a", "b", "c");
         Replica a = replicas.get(0);
         Replica c = replicas.get(2);
+        assumeUnknown(a, "plans");
         restart(a, CURRENT);
         restart(replicas.get(1), CURRENT);
         Fleet.handOver(c, replicas);
@@ -230,6 +231,7 @@ class ReleasedVersionIT {
         // given three replicas of the released version, of which one is replaced by an application that knows its callers
         List<Replica> replicas = fleet.running(released).inPlainText().found("a", "b", "c");
         Replica a = replicas.get(0);
+        assumeUnknown(a, "proposals");
         a.stop();
         a.useApp(Path.of(ThreeReplicas.required("cluster.secured")));
         a.set("quarkus.raft-config.names.approval", "shop.*");
@@ -249,6 +251,11 @@ class ReleasedVersionIT {
         restart(replicas.get(2), CURRENT);
         propose(a).then().statusCode(202).body("proposal.by", is("alice"));
         assertThat(Api.at(replicas.get(2)).get(Api.property("shop.banner")).statusCode()).isEqualTo(404);
+    }
+
+    private static void assumeUnknown(Replica released, String route) {
+        Assumptions.assumeTrue(Api.at(released).get(API + route).statusCode() == 404,
+                "This version already has " + route + ".");
     }
 
     private static Response propose(Replica through) {
