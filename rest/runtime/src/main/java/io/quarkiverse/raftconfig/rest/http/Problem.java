@@ -183,9 +183,8 @@ public final class Problem extends RuntimeException {
             return new Problem(503, "no-leader", "No leader can be reached", text(failure)).retryLater();
         } else if (failure instanceof OutcomeUnknown) {
             return new Problem(504, "outcome-unknown", UNKNOWN,
-                    text(failure)
-                            + ". If the request has an Idempotency-Key, repeat it to get the outcome. Otherwise read what it "
-                            + "was to change");
+                    text(failure) + ". To get the outcome, repeat the request if it has an Idempotency-Key. "
+                            + "Otherwise read the current state");
         } else if (failure instanceof RequestFailedException failed) {
             return ofNode(failed);
         }
