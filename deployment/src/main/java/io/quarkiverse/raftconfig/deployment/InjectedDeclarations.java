@@ -46,11 +46,17 @@ final class InjectedDeclarations {
 
     private final InjectionPointInfo point;
     private final ConstraintTexts constraints;
+    private final LivePoints points;
     private @Nullable String defaultValue;
 
-    InjectedDeclarations(InjectionPointInfo point, ConstraintTexts constraints) {
+    InjectedDeclarations(InjectionPointInfo point, ConstraintTexts constraints, LivePoints points) {
+        this.points = points;
         this.point = point;
         this.constraints = constraints;
+    }
+
+    static boolean isLive(Type type) {
+        return LIVE.contains(type.name().toString());
     }
 
     List<Declaration> all() {
@@ -75,7 +81,8 @@ final class InjectedDeclarations {
     }
 
     private List<Declaration> declared(String name, ClassInfo in, String member) {
-        boolean live = point.getTargetBean().map(it -> it.getScope().getDotName().equals(REQUEST_SCOPED)).orElse(false);
+        boolean live = points.isLive(point)
+                || point.getTargetBean().map(it -> it.getScope().getDotName().equals(REQUEST_SCOPED)).orElse(false);
         boolean optional = false;
         boolean wrapped = false;
         Type type = point.getType();
@@ -107,7 +114,8 @@ final class InjectedDeclarations {
             all.add(new Declaration(element, arguments.get(arguments.size() - 1), false, live, in.name().toString(), member,
                     false, null, rules));
         }
-        return all;
+        return points.isAlsoKept(point) && !isLive(point.getType()) ? all.stream().map(it -> it.with(Trait.ALSO_KEPT)).toList()
+                : all;
     }
 
     private static @Nullable String elementName(String name, ValueType type) {

@@ -1,5 +1,9 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import java.util.stream.Stream;
+
+import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.IndexView;
 import org.jboss.jandex.Type;
 
 import io.quarkiverse.raftconfig.schema.ValueType;
@@ -23,5 +27,10 @@ final class JandexTypes {
             case WILDCARD_TYPE -> valueType(type.asWildcardType().extendsBound());
             default -> ValueType.of(type.name().toString());
         };
+    }
+
+    /** {@code type} first, and without {@code Object}. */
+    static Stream<ClassInfo> withSuperclasses(ClassInfo type, IndexView index) {
+        return Stream.iterate(type, it -> it != null && it.superName() != null, it -> index.getClassByName(it.superName()));
     }
 }

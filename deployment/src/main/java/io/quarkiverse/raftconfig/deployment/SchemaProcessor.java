@@ -12,6 +12,8 @@ import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.MappingRoot;
 import io.quarkiverse.raftconfig.schema.SchemaText;
 import io.quarkiverse.raftconfig.schema.Trait;
+import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.InjectionPointInfo;
 import io.quarkus.deployment.annotations.BuildProducer;
@@ -31,22 +33,26 @@ public final class SchemaProcessor {
 
     @BuildStep
     void schema(ValidationPhaseBuildItem beans, List<ConfigMappingBuildItem> mappings,
-            List<ConfigPropertiesBuildItem> classes, CombinedIndexBuildItem index,
+            List<ConfigPropertiesBuildItem> classes, CombinedIndexBuildItem index, RaftConfigBuildTimeConfig config,
             BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
         ConstraintTexts constraints = new ConstraintTexts(index.getComputingIndex());
         List<Declaration> declarations = new ArrayList<>();
         List<MappingRoot> roots = new ArrayList<>();
+        LivePoints points = new LivePoints(beans.getContext().beans().collect(), config.follows(Live.MAPPINGS));
         for (InjectionPointInfo point : beans.getContext().getInjectionPoints()) {
-            declarations.addAll(new InjectedDeclarations(point, constraints).all());
+            declarations.addAll(new InjectedDeclarations(point, constraints, points).all());
         }
         for (ConfigMappingBuildItem mapping : mappings) {
             roots.add(new MappingRoot(mapping.getPrefix(), mapping.getConfigClass().getName(), false,
                     MappedDeclarations.constrained(mapping.getConfigClass(), mapping.getPrefix(), constraints)));
-            boolean live = LiveValueProcessor.livePoints(beans).anyMatch(it -> it.value("mapping").asBoolean()
-                    && it.value("type").asString().equals(mapping.getConfigClass().getName())
-                    && it.value("name").asString().equals(mapping.getPrefix()));
-            boolean alsoKept = live && beans.getContext().getInjectionPoints().stream()
-                    .anyMatch(it -> it.getRequiredType().name().toString().equals(mapping.getConfigClass().getName()));
+            List<Boolean> following = beans.getContext().getInjectionPoints().stream()
+                    .filter(it -> LivePoints.injects(it, mapping.getConfigClass(), mapping.getPrefix()))
+                    .map(it -> points.followsMapping(it, mapping.getConfigClass(), mapping.getPrefix())).toList();
+            boolean live = following.contains(true) || LiveValueProcessor.livePoints(beans)
+                    .anyMatch(it -> it.value("mapping").asBoolean()
+                            && it.value("type").asString().equals(mapping.getConfigClass().getName())
+                            && it.value("name").asString().equals(mapping.getPrefix()));
+            boolean alsoKept = live && following.contains(false);
             MappedDeclarations.ofMapping(mapping.getConfigClass(), mapping.getPrefix(), live, constraints)
                     .forEach(it -> declarations.add(alsoKept ? it.with(Trait.ALSO_KEPT) : it));
         }

@@ -100,8 +100,14 @@ class ArchitectureTest {
                         MICROPROFILE_CONFIG, VALIDATION,
                         "io.smallrye.common.net..", "org.pcollections..", "io.smallrye.common.expression..",
                         "io.quarkus.arc.impl.."));
-        arrows.put(".platform", List.of(ours("schema"), "io.quarkus.scheduler..", "com.cronutils..",
-                "io.quarkus.smallrye.faulttolerance..", "io.smallrye.faulttolerance..", "io.quarkus.agroal..", "io.agroal.."));
+        arrows.put(".live", List.of(ROOT, ours("source"), ours("state"), ours("trial"), SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
+                MUTINY, "io.quarkus.arc..", "jakarta.."));
+        arrows.put(".platform",
+                List.of(ROOT, ours("schema"), ours("source"), ours("live"), SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
+                        "org.eclipse.microprofile.rest.client..", "io.quarkus.arc", "jakarta..", "io.quarkus.scheduler..",
+                        "com.cronutils..",
+                        "io.quarkus.smallrye.faulttolerance..", "io.smallrye.faulttolerance..", "io.quarkus.agroal..",
+                        "io.agroal.."));
         arrows.put(".settings",
                 and(List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, "io.quarkus.runtime..",
                         "io.quarkus.tls.runtime.config"),
@@ -120,7 +126,7 @@ class ArchitectureTest {
         arrows.put(".rest.stream", and(http, "rest.http", "rest.access", "rest.generation"));
         arrows.put(".rest.spring", and(http, "rest.http", "rest.access", "source"));
         arrows.put(".rest.cluster",
-                and(http, "rest.http", "rest.access", "node", "node.trial", "ports", "follow", "schema", "secrets"));
+                and(http, "rest.http", "rest.access", "node", "node.trial", "ports", "follow", "source", "schema", "secrets"));
         arrows.put(".rest",
                 with(and(http, "rest.http", "rest.access", "rest.files", "rest.stream", "rest.spring", "rest.cluster",
                         "rest.generation", "node", "node.trial", "ports", "follow", "trial", "source", "schema", "secrets"),
@@ -138,7 +144,8 @@ class ArchitectureTest {
                 and(List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, MUTINY, "io.quarkus..", "jakarta..", "io.vertx.core",
                         "io.micrometer..", "io.opentelemetry..", "org.jboss.logging.."),
                         "settings", "name", "core", "state", "follow", "trial", "ports", "node", "node.feed", "node.trial",
-                        "store", "wire", "wire.tls", "secrets", "client", "write", "node.call", "source", "schema", "health"));
+                        "store", "wire", "wire.tls", "secrets", "client", "write", "node.call", "source", "schema", "live",
+                        "health"));
         return arrows;
     }
 
@@ -163,7 +170,10 @@ class ArchitectureTest {
     void nobodyInterruptsAnother() {
         // given those that wait for a stage on the caller's thread, or for a fold, and set its flag again
         Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.RunningNode", ROOT + ".runtime.NodeStart", ROOT + ".wire.VertxLoop",
-                ROOT + ".client.BlockingConfigStore", ROOT + ".client.BlockingWatch", ROOT + ".store.JournaledVolume");
+                ROOT + ".client.BlockingConfigStore", ROOT + ".client.BlockingWatch", ROOT + ".store.JournaledVolume",
+                ROOT + ".live.ConfigContext",
+                // It interrupts a thread of its own, which runs a constructor of the application.
+                ROOT + ".live.Round");
 
         // then nobody else interrupts a thread, and nobody all threads of a pool
         List<String> calls = new ArrayList<>();

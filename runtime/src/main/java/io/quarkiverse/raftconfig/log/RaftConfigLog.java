@@ -432,6 +432,16 @@ public interface RaftConfigLog extends BasicLogger {
     void liveValueStale(String what, long revision, String changed, String exception);
 
     @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5307, value = "%s can't use the values of revision %d: %s. It continues with the last values that it "
+            + "could use. Write a valid value, or roll the change back.")
+    void notFollowed(String what, long revision, String reason);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5308, value = "An old instance of %s threw an exception while it was destroyed: %s. It may have left "
+            + "resources open.")
+    void notDestroyed(String what, String reason);
+
+    @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5302, value = "An observer in %s threw an exception for %s: %s. The other observers were called, and "
             + "this one will be called for the next change. Observers have thrown %d exceptions since the application "
             + "started.")

@@ -42,11 +42,11 @@ final class ChangeNotifier {
     }
 
     /**
-     * Called on the notifier thread.
+     * Called by any thread.
      *
      * @param state the state that readers of the configuration see now
      */
-    void update(SeenState state) {
+    synchronized void update(SeenState state) {
         if (newest.version().isBefore(state.version())) {
             newest = state;
             Loop.unlessStopped(task::request);

@@ -66,7 +66,7 @@ public class ConfigEvents {
                 }
             }
         };
-        node.subscribe(state -> changes.forEach(it -> it.update(state)), listener);
+        node.subscribe(state -> node.afterBeans(() -> changes.forEach(it -> it.update(state))), listener);
     }
 
     void end(@Observes @Priority(1) ShutdownEvent stopping) {

@@ -62,8 +62,9 @@ record NodeMetrics(RunningNode node, MetricsFactory factory, Map<String, Metrics
         gauge("state.age", "The same in milliseconds", node.node()::ageMillis);
         gauge("followers", "The nodes that follow this one, directly or through others",
                 () -> node.node().followers().below().followers());
-        gauge("values.stale", "The live values whose new value is invalid, so that they keep an earlier one",
-                () -> node.liveValues().countStale());
+        gauge("values.stale",
+                "The live values, beans and settings that keep earlier values, because they can't use the new ones",
+                () -> node.liveValues().describeStale().size());
         gauge("restart.pending", "The properties of which this instance uses an older value until it restarts",
                 () -> node.oldValues().find(name -> true).size());
         FileCredentials certificates = node.certificates();

@@ -33,6 +33,7 @@ import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.settings.Settings;
+import io.quarkiverse.raftconfig.source.LiveValues;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
@@ -85,6 +86,12 @@ public class RaftConfigProducers {
     @Singleton
     OldValues oldValues() {
         return RaftConfigHolder.running().oldValues();
+    }
+
+    @Produces
+    @Singleton
+    LiveValues liveValues() {
+        return RaftConfigHolder.running().liveValues();
     }
 
     @Produces

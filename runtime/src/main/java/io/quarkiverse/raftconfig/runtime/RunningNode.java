@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,7 @@ import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.core.Role;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.health.NodeHealth;
+import io.quarkiverse.raftconfig.live.Sources;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.node.Cluster;
@@ -95,6 +97,7 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
     private volatile @Nullable ImaginedConfig imagined;
     private volatile @Nullable OldValues oldValues;
     private @Nullable SeenState firstShown;
+    private volatile @Nullable Supplier<CompletableFuture<Void>> beans;
 
     /** @param release makes the data directory free when the node has stopped */
     RunningNode(Settings settings, Runnable release, VertxLoop loop, NodeThreads threads, Node node,
@@ -325,6 +328,30 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
 
     PropertyUses uses() {
         return Objects.requireNonNull(uses);
+    }
+
+    Sources sources() {
+        return new Sources(Objects.requireNonNull(source), values().state(), liveValues(), application());
+    }
+
+    /** @param catchUp brings the application's beans to the newest state, and completes then; called after each change */
+    void follows(Supplier<CompletableFuture<Void>> catchUp) {
+        if (values().areAll()) {
+            beans = catchUp;
+            view.addListener(after -> {
+                var unused = catchUp.get();
+            });
+        }
+    }
+
+    /** Runs {@code task}, which must not block, when the application's beans have the newest state. */
+    void afterBeans(Runnable task) {
+        Supplier<CompletableFuture<Void>> catchUp = beans;
+        if (catchUp == null) {
+            task.run();
+        } else {
+            var unused = catchUp.get().whenComplete((nothing, failure) -> task.run());
+        }
     }
 
     LiveValues liveValues() {

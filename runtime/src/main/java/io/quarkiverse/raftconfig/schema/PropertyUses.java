@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ public final class PropertyUses {
     private final List<String> profiles;
     /** Without declared names, and without those of Quarkus. */
     private volatile List<String> readAtStart = List.of();
+    private volatile Predicate<String> followed = name -> false;
 
     /** @param profiles that are active */
     public PropertyUses(Schema schema, SeenReads seen, Readers readers, NameRules names, List<String> profiles) {
@@ -57,6 +59,11 @@ public final class PropertyUses {
                 .filter(it -> schema.declarationsOf(it).isEmpty()).toList();
         seen.startHasEnded(soon);
         soon.run();
+    }
+
+    /** @param names true for those that a bean or a setting has read, and follows */
+    public void alsoLive(Predicate<String> names) {
+        followed = names;
     }
 
     /** With all reads so far. May block. */
@@ -98,6 +105,9 @@ public final class PropertyUses {
         Effect declared = schema.effect(name);
         if (declared == Effect.LIVE || !seen.names().contains(name)) {
             return declared;
+        } else if (declared == Effect.UNUSED && followed.test(name)) {
+            // A declared name may only have been read by a bean of another scope, which was created on the way.
+            return Effect.LIVE;
         } else if (!readers.stepsReading(name).isEmpty()) {
             // An extension reads it once for each method or job, and keeps it.
             return Effect.RESTART;

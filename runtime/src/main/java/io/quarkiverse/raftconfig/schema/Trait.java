@@ -10,7 +10,7 @@ public enum Trait {
     ONE_TEXT,
     /** A {@code Secret} of a mapping. */
     SECRET,
-    /** Of a live mapping that is also injected as a plain one, which keeps the values of the start. */
+    /** Of a live mapping or class that is also injected where it keeps its values. */
     ALSO_KEPT,
     /** Read at each lookup of a bean. Whether the application keeps that bean is not known. */
     LOOKED_UP

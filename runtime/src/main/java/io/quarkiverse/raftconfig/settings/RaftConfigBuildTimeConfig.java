@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.settings;
 
 import java.util.Optional;
+import java.util.Set;
 
 import io.quarkus.runtime.annotations.ConfigDocDefault;
 import io.quarkus.runtime.annotations.ConfigPhase;
@@ -19,11 +20,41 @@ public interface RaftConfigBuildTimeConfig {
     @WithDefault("true")
     boolean enabled();
 
+    /**
+     * What follows changes without a change of code: `all`, or a list of `beans`, `mappings`, `rest-clients`, `jobs`, `pools`,
+     * `caches` and `fault-tolerance`. The settings of Quarkus that follow can then be stored. Those of Fault Tolerance can be
+     * stored too, but need a restart.
+     */
+    Optional<Set<Live>> live();
+
     /** The HTTP API. */
     Rest rest();
 
     /** The health checks. */
     Health health();
+
+    default boolean follows(Live part) {
+        return live().filter(it -> it.contains(part) || it.contains(Live.ALL)).isPresent();
+    }
+
+    enum Live {
+        /** Everything below. */
+        ALL,
+        /** Beans with plain `@ConfigProperty` fields or parameters, if they have no state that a new instance would lose. */
+        BEANS,
+        /** Injected `@ConfigMapping` interfaces. */
+        MAPPINGS,
+        /** The address, timeouts and headers of injected REST clients. */
+        REST_CLIENTS,
+        /** `every` and `cron` of `@Scheduled`. */
+        JOBS,
+        /** The sizes and timeouts of JDBC pools. */
+        POOLS,
+        /** The size and expiry of Caffeine caches. */
+        CACHES,
+        /** `quarkus.fault-tolerance.*` can be stored, and applies after a restart. */
+        FAULT_TOLERANCE
+    }
 
     interface Rest {
         /** Whether the application serves the HTTP API. */

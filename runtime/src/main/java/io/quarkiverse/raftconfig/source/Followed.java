@@ -34,7 +34,12 @@ final class Followed<T> implements LiveValue<T> {
 
     @Override
     public T get() {
-        return value;
+        // A bean that is being created gets the value of its state, and depends on it.
+        return source.isRecording() ? reader.get() : value;
+    }
+
+    String description() {
+        return description;
     }
 
     @Override

@@ -116,7 +116,7 @@ public record Forms(Predicate<String> maps, Predicate<String> mapsOfElements, Pr
     }
 
     /** The names of lists and maps of which {@code name} is an element. */
-    private List<String> wholes(String name) {
+    List<String> wholes(String name) {
         List<String> wholes = new ArrayList<>(0);
         Name parsed = Name.of(name);
         String list = parsed.list();

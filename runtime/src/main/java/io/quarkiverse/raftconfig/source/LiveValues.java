@@ -1,13 +1,16 @@
 package io.quarkiverse.raftconfig.source;
 
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.SmallRyeConfig;
@@ -26,6 +29,8 @@ public final class LiveValues {
     private final ConfigValidator validator;
     /** One for each distinct declaration. */
     private final Map<Key, Followed<?>> values = new ConcurrentHashMap<>();
+
+    private volatile Supplier<List<String>> otherStale = List::of;
 
     private record Key(String name, String type, @Nullable String defaultValue) {
     }
@@ -80,6 +85,23 @@ public final class LiveValues {
         return values.values().stream().filter(LiveValue::isStale).count();
     }
 
+    /** Describes everything that keeps an earlier value, because it can't use the present one. */
+    public List<String> describeStale() {
+        return Stream.concat(values.values().stream().filter(LiveValue::isStale).map(Followed::description).sorted(),
+                otherStale.get().stream()).toList();
+    }
+
+    /** @param beansAndSettings describes those that can't use the present values */
+    public void alsoStale(Supplier<List<String>> beansAndSettings) {
+        otherStale = beansAndSettings;
+    }
+
+    /** If this thread records {@link Inputs}, they now include which names there are below {@code prefix}. */
+    public void dependOnNamesBelow(String prefix) {
+        source.lists(prefix);
+        config.getProfiles().forEach(it -> source.lists(prefix.isEmpty() ? "%" + it : Name.withProfile(it, prefix)));
+    }
+
     /** Refreshes the names that the configuration has cached with those of {@code state}. Ignores an older state. */
     public synchronized void takeUpNames(SeenState state) {
         source.takeUpNames(state, config);
@@ -94,7 +116,9 @@ public final class LiveValues {
         return value;
     }
 
-    private <T> T mapped(Class<T> type, String prefix) {
+    /** A new instance of a mapping, with the values that this thread sees. */
+    public <T> T mapped(Class<T> type, String prefix) {
+        dependOnNamesBelow(prefix);
         ResolvedSource resolved = new ResolvedSource(config.getPropertyNames(), config::getConfigValue);
         return recipe.applyTo(resolved.builder(application, validator), config).withMapping(type, prefix).build()
                 .getConfigMapping(type, prefix);

@@ -55,6 +55,8 @@ public final class RaftConfigSource implements ConfigSource {
     private final Map<String, Boolean> verdicts = new ConcurrentHashMap<>();
     private final Reads reads = new Reads();
     private final AtomicBoolean indexing = new AtomicBoolean();
+    /** How many threads record {@link Inputs} now. */
+    private final AtomicInteger recordings = new AtomicInteger();
     private volatile Index newestIndex;
     private final int ordinal;
     private final boolean expressions;
@@ -105,6 +107,12 @@ public final class RaftConfigSource implements ConfigSource {
             background.execute(this::index);
         }
         return visible(now.find(propertyName), now);
+    }
+
+    /** What a lookup of {@code name} returns in {@code state}. */
+    @Nullable
+    String valueIn(ApplicationState state, String name) {
+        return visible(state.find(name), state);
     }
 
     private @Nullable String visible(@Nullable Property property, ApplicationState state) {
@@ -223,9 +231,33 @@ public final class RaftConfigSource implements ConfigSource {
         return reading.lookedUp().stream().map(it -> Name.of(it).withoutProfile()).collect(Collectors.toSet());
     }
 
-    /** Whether this thread reads a fixed state, as only this extension does. */
+    /** Whether this extension itself reads on this thread. */
     static boolean isReading() {
-        return READING.get() != null;
+        Reading reading = READING.get();
+        return reading != null && !reading.isOfApplication();
+    }
+
+    <T> T recording(Reading reading, Supplier<T> reader) {
+        recordings.incrementAndGet();
+        try {
+            return reading(reading, reader);
+        } finally {
+            recordings.decrementAndGet();
+        }
+    }
+
+    /** Whether this thread records {@link Inputs}. Usually this takes one volatile read. */
+    boolean isRecording() {
+        Reading reading = recordings.get() == 0 ? null : READING.get();
+        return reading != null && reading.isOfApplication();
+    }
+
+    /** This thread lists the names below {@code prefix}. SmallRye Config caches names, so no source can see that. */
+    void lists(String prefix) {
+        Reading reading = READING.get();
+        if (reading != null) {
+            reading.lists(prefix);
+        }
     }
 
     /** Calls {@code reader} on this thread while this source shows the state of {@code reading}. */

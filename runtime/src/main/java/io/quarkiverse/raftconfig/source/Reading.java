@@ -21,6 +21,8 @@ final class Reading {
     private final @Nullable Predicate<String> names;
     /** Null for an imagined state: no other state is later than that. */
     private final SeenState.@Nullable Version version;
+    /** Null unless the application itself reads, while a bean is created. */
+    private final @Nullable Inputs inputs;
     /** The recorded lookups and their results. */
     private final Map<String, Optional<Property>> seen = new TreeMap<>();
     /** Null after the read, to free the memory. */
@@ -32,6 +34,11 @@ final class Reading {
 
     /** @param names the only ones that this read finds; null for all */
     Reading(ApplicationState state, @Nullable Predicate<String> names) {
+        this(state, names, null);
+    }
+
+    Reading(ApplicationState state, @Nullable Predicate<String> names, @Nullable Inputs inputs) {
+        this.inputs = inputs;
         this.state = state;
         this.names = names;
         this.version = state instanceof SeenState its ? its.version() : null;
@@ -42,7 +49,21 @@ final class Reading {
         Property stored = state().find(name);
         Property property = stored != null && (names == null || names.test(name)) ? stored : null;
         seen.put(name, Optional.ofNullable(property));
+        if (inputs != null) {
+            inputs.lookedUp(name, state());
+        }
         return property;
+    }
+
+    /** The reader lists the names below {@code prefix}. */
+    void lists(String prefix) {
+        if (inputs != null) {
+            inputs.listed(prefix, state());
+        }
+    }
+
+    boolean isOfApplication() {
+        return inputs != null;
     }
 
     Set<String> lookedUp() {

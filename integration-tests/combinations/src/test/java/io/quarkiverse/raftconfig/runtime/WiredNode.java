@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.source.LiveValues;
+
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.lang.reflect.Field;
@@ -68,6 +70,7 @@ import io.quarkiverse.raftconfig.write.CheckedFollowersWrites;
 import io.quarkiverse.raftconfig.write.DuePlans;
 import io.quarkiverse.raftconfig.write.WriteLimits;
 import io.quarkiverse.raftconfig.write.WriteRules;
+import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
@@ -122,7 +125,7 @@ public final class WiredNode {
         client = new ConfigClient(node, new WriteRules(WriteLimits.DEFAULTS, values::problems, encryption),
                 new OnLoop(loop::execute), 100);
         api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), schema, values, uses, oldValues,
-                new Shadows(config, source), WatchTimes.DEFAULTS,
+                new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY), new Shadows(config, source), WatchTimes.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true), new DiskSpace(null),
                 new ExtensionVersion("test"));
         node.runs(new Running(new ApplicationHere(new Build(deployment.name(), schema.fingerprint()), uses, Set.of(PROFILE),

@@ -38,6 +38,7 @@ import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Schema;
+import io.quarkiverse.raftconfig.source.LiveValues;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
@@ -68,7 +69,8 @@ public class ApiResource {
     private final ClusterOperations operations;
 
     public ApiResource(Node node, ConfigClient client, Responses responses, Schema declared, DeclaredValues values,
-            PropertyUses uses, OldValues oldValues, Shadows shadows, WatchTimes times, ConsoleSettings settings, DiskSpace disk,
+            PropertyUses uses, OldValues oldValues, LiveValues liveValues, Shadows shadows, WatchTimes times,
+            ConsoleSettings settings, DiskSpace disk,
             ExtensionVersion version) {
         WriteResponses writeResponses = new WriteResponses(node, client, uses, shadows);
         this.responder = new Responder(responses);
@@ -81,7 +83,7 @@ public class ApiResource {
         this.files = new PropertyFiles(responses, writeResponses, client, shadows);
         this.watches = new WatchReads(responses, client, times);
         this.spring = new SpringReads(responses, client, shadows);
-        this.status = new StatusReads(node, declared, oldValues, client, version, disk, settings);
+        this.status = new StatusReads(node, declared, oldValues, liveValues, client, version, disk, settings);
         this.callers = new CallerReads();
         this.schema = new SchemaReads(client, declared, values);
         this.effective = new EffectiveReads(node, client, uses, oldValues, shadows,

@@ -2579,6 +2579,10 @@ components:
         restartPending:
           type: integer
           description: Of how many properties this instance uses an older value until it restarts. Its effective properties name them.
+        stale:
+          type: array
+          items: {type: string}
+          description: The live values, beans and settings of this instance that keep earlier values, because they can't use the present ones.
         caughtUp:
           type: boolean
           description: Whether this node has applied everything that was committed before it started or lost its leader.

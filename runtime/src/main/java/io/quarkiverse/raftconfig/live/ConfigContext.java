@@ -1,0 +1,279 @@
+package io.quarkiverse.raftconfig.live;
+
+import java.lang.annotation.Annotation;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.context.spi.Contextual;
+import jakarta.enterprise.context.spi.CreationalContext;
+import jakarta.enterprise.inject.CreationException;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.source.Inputs;
+import io.quarkiverse.raftconfig.state.SeenState;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.InjectableBean;
+import io.quarkus.arc.InjectableContext;
+
+/**
+ * The instances of {@link ConfigScoped} beans. Each {@link Round} publishes all of its instances with one write. A caller of a
+ * bean that has an instance never waits.
+ */
+public final class ConfigContext implements InjectableContext {
+    /** How long a caller of a bean without an instance waits for another thread's round. */
+    private static final int TURN_SECONDS_MAX = 60;
+
+    /** Not a lock, because another thread can continue a round. */
+    private final Semaphore turn = new Semaphore(1);
+    private final Replaced replaced = new Replaced();
+    /** Never changed after it was published. */
+    private volatile Map<Contextual<?>, Slot> slots = Map.of();
+    private volatile @Nullable Round round;
+    private volatile boolean isInBackground;
+    private volatile @Nullable Sources sources;
+    /** That of the last round in the background; null during the start. */
+    private volatile @Nullable SeenState followed;
+
+    public static ConfigContext ofApplication() {
+        return (ConfigContext) Arc.container().getActiveContext(ConfigScoped.class);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public <T> @Nullable T get(Contextual<T> bean) {
+        Round running = round;
+        if (running != null && running.isOnThisThread()) {
+            return (T) running.instanceOf((InjectableBean<?>) bean);
+        }
+        Slot slot = slots.get(bean);
+        return slot == null ? null : (T) slot.instance();
+    }
+
+    /** As with another scope, a call creates the first instance if the start has not done that. */
+    @Override
+    public <T> T get(Contextual<T> bean, CreationalContext<T> unused) {
+        if (get(bean) == null) {
+            create(List.of((InjectableBean<?>) bean));
+        }
+        T instance = get(bean);
+        if (instance == null) {
+            throw slots.getOrDefault(bean, Slot.EMPTY).missing();
+        }
+        return instance;
+    }
+
+    /** The bean that this thread creates now; null if there is none. */
+    public @Nullable InjectableBean<?> beanInCreation() {
+        Creation creation = creation();
+        return creation == null ? null : creation.bean;
+    }
+
+    @Nullable
+    Creation creation() {
+        Round running = round;
+        return running != null && running.isOnThisThread() ? running.creation() : null;
+    }
+
+    /** From now on, what a creation reads is recorded. */
+    void reads(Sources its) {
+        sources = its;
+    }
+
+    /** Null until the configuration is complete. */
+    public @Nullable Sources sources() {
+        return sources;
+    }
+
+    /** Tries to create those of {@code beans} that have no instance, on this thread. */
+    void create(Collection<InjectableBean<?>> beans) {
+        boolean hasFailedBefore = followed != null && beans.stream().allMatch(slots::containsKey);
+        if (!takeTurn(hasFailedBefore ? 0 : TURN_SECONDS_MAX)) {
+            if (hasFailedBefore) {
+                return;
+            }
+            throw new CreationException("A @ConfigScoped bean can't be created, because another thread is still creating "
+                    + creating() + ". Its constructor must not wait for a thread that calls such a bean during the start.");
+        }
+        try {
+            Sources from = sources;
+            // After the start it is not for a caller to replace other instances.
+            SeenState state = followed != null ? followed : from == null ? null : from.newest();
+            Round now = new Round(slots, from, state, it -> beans.contains(it.creation().bean) && !it.creation().isRunning());
+            round = now;
+            publish(now.run(beans), state);
+        } finally {
+            endTurn();
+        }
+    }
+
+    private boolean takeTurn(int seconds) {
+        try {
+            return turn.tryAcquire() || turn.tryAcquire(seconds, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void endTurn() {
+        round = null;
+        isInBackground = false;
+        turn.release();
+    }
+
+    /**
+     * Ends the start.
+     *
+     * @throws RuntimeException of the first of {@code required} that could not be created
+     */
+    void require(Collection<InjectableBean<?>> required) {
+        create(required);
+        for (InjectableBean<?> bean : required) {
+            if (get(bean) == null) {
+                throw slots.getOrDefault(bean, Slot.EMPTY).missing();
+            }
+        }
+        followed = Objects.requireNonNull(sources).newest();
+    }
+
+    /**
+     * Replaces the instances that the newest state has outdated.
+     *
+     * @param begun the round to continue, from {@link #giveUpSlowRound}; null for a new one
+     * @return false if the round was given up
+     */
+    boolean follow(@Nullable Round begun) {
+        Sources from = Objects.requireNonNull(sources);
+        if (begun == null) {
+            turn.acquireUninterruptibly();
+        }
+        boolean hasTurn = true;
+        try {
+            for (Round now = begun;; now = null) {
+                now = now != null ? now : new Round(slots, from, from.newest(), Slot.Failed::isDue);
+                round = now;
+                isInBackground = true;
+                Map<Contextual<?>, Slot> result = now.run(List.of());
+                if (!now.isSpoiledBy(from.state().get())) {
+                    followed = now.state();
+                    publish(result, now.state());
+                    return true;
+                }
+                now.created().forEach(replaced::add);
+            }
+        } catch (CancellationException e) {
+            hasTurn = false;
+            return false;
+        } finally {
+            if (hasTurn) {
+                endTurn();
+            }
+        }
+    }
+
+    private void publish(Map<Contextual<?>, Slot> after, @Nullable SeenState state) {
+        Map<Contextual<?>, Slot> before = slots;
+        slots = after;
+        before.forEach((bean, old) -> {
+            Slot slot = Objects.requireNonNull(after.get(bean));
+            Stale stale = slot.stale();
+            if (old.used() != null && old.used() != slot.used()) {
+                replaced.add(old.used());
+            } else if (stale != null && stale != old.stale() && state != null) {
+                stale.log(state);
+            }
+        });
+    }
+
+    /** Called once a second. See {@link Round#giveUp}. */
+    @Nullable
+    Round giveUpSlowRound() {
+        Round running = round;
+        Round next = running == null || !isInBackground ? null : running.giveUp(Objects.requireNonNull(sources).state().get());
+        if (next != null) {
+            round = next;
+        }
+        return next;
+    }
+
+    /** Called once a second. Returns whether it is time to repeat a creation that has failed. */
+    boolean countDownToRetries() {
+        return slots.values().stream().filter(it -> it.stale() != null).map(it -> Objects.requireNonNull(it.failed()))
+                .filter(it -> it.secondsLeft().updateAndGet(left -> Math.max(0, left - 1)) == 0 && it.isDue()).count() > 0;
+    }
+
+    /** Called once a second. Returns the replaced instances that can be destroyed now. */
+    List<Creation> takeUnused() {
+        return replaced.takeUnused(used());
+    }
+
+    /** Whether one of the methods that are called once a second may have something to do. */
+    boolean hasWork() {
+        return round != null || !replaced.isEmpty() || stale().findAny().isPresent();
+    }
+
+    private Stream<Creation> used() {
+        return slots.values().stream().flatMap(it -> Stream.ofNullable(it.used()));
+    }
+
+    Stream<Inputs> inputs() {
+        return used().flatMap(it -> Stream.ofNullable(it.inputs));
+    }
+
+    Stream<Stale> stale() {
+        return slots.values().stream().flatMap(it -> Stream.ofNullable(it.stale()));
+    }
+
+    /** Describes the bean that is being created now, by any thread. */
+    String creating() {
+        Round running = round;
+        Creation creation = running == null ? null : running.creation();
+        return creation == null ? "beans" : Creation.describe(creation.bean);
+    }
+
+    /** Destroys all instances of some beans, each before those that it was made from. */
+    void destroy(Predicate<InjectableBean<?>> beans) {
+        Predicate<Creation> which = it -> beans.test(it.bean);
+        Stream.concat(used().filter(which), replaced.take(which).stream())
+                .sorted(Comparator.comparing(Creation::order).reversed())
+                .forEach(Creation::destroy);
+    }
+
+    @Override
+    public void destroy() {
+        throw new UnsupportedOperationException("the scope @ConfigScoped ends with the application");
+    }
+
+    @Override
+    public void destroy(Contextual<?> bean) {
+        throw new UnsupportedOperationException("only a change of the configuration replaces a @ConfigScoped instance");
+    }
+
+    @Override
+    public Class<? extends Annotation> getScope() {
+        return ConfigScoped.class;
+    }
+
+    @Override
+    public boolean isActive() {
+        return true;
+    }
+
+    @Override
+    public ContextState getState() {
+        Map<InjectableBean<?>, Object> instances = new HashMap<>();
+        used().forEach(it -> instances.put(it.bean, Objects.requireNonNull(it.instance())));
+        return () -> instances;
+    }
+}

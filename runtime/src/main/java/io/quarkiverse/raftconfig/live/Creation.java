@@ -1,0 +1,120 @@
+package io.quarkiverse.raftconfig.live;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.context.spi.CreationalContext;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.source.Inputs;
+import io.quarkiverse.raftconfig.state.SeenState;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.InjectableBean;
+
+/** One attempt to create an instance of a bean: what it has read and called, and its result. */
+final class Creation {
+    private static final AtomicLong ENDED = new AtomicLong();
+
+    final InjectableBean<Object> bean;
+    /** Null if the configuration was not complete yet. */
+    final @Nullable Inputs inputs;
+    /** The instances of this scope that it has called; empty for a bean that had none. */
+    final Map<InjectableBean<?>, Optional<Creation>> called = new ConcurrentHashMap<>();
+    final Calls calls = new Calls();
+    private final CreationalContext<Object> dependents;
+    private volatile @Nullable Object instance;
+    private volatile @Nullable Throwable failure;
+    private volatile long order;
+
+    @SuppressWarnings("unchecked")
+    Creation(InjectableBean<?> bean, @Nullable Inputs inputs) {
+        this.bean = (InjectableBean<Object>) bean;
+        this.inputs = inputs;
+        this.dependents = Arc.container().beanManager().createCreationalContext(this.bean);
+    }
+
+    /** @param state null if the configuration is not complete yet */
+    void run(@Nullable SeenState state) {
+        try {
+            instance = inputs == null || state == null ? bean.create(dependents)
+                    : inputs.record(state, () -> bean.create(dependents));
+        } catch (Throwable e) {
+            // Generated code also throws checked exceptions.
+            failure = e;
+            destroy();
+        }
+        order = ENDED.incrementAndGet();
+    }
+
+    /** Null while it runs, and if it has failed. */
+    @Nullable
+    Object instance() {
+        return instance;
+    }
+
+    @Nullable
+    Throwable failure() {
+        return failure;
+    }
+
+    boolean isRunning() {
+        return order == 0;
+    }
+
+    /** Greater than that of each creation that it has called. */
+    long order() {
+        return order;
+    }
+
+    /** A mapping that is equal to the old one does not replace it, so that the beans that have called it stay too. */
+    void keepEqualMapping(Creation old) {
+        if (isMapping(bean) && Objects.equals(instance, old.instance)) {
+            instance = old.instance;
+        }
+    }
+
+    /** The instances that it was made from. */
+    Stream<Creation> sources() {
+        return called.values().stream().flatMap(Optional::stream);
+    }
+
+    void destroy() {
+        Object its = instance;
+        try {
+            if (its == null) {
+                dependents.release();
+            } else {
+                bean.destroy(its, dependents);
+            }
+        } catch (RuntimeException e) {
+            RaftConfigLog.LOG.notDestroyed(describe(bean), Stale.reason(e));
+        }
+    }
+
+    static boolean isMapping(InjectableBean<?> bean) {
+        return bean.getQualifiers().stream().anyMatch(LiveMappings.Newest.class::isInstance);
+    }
+
+    /**
+     * Whether the application itself has given the bean this scope. The others have it from the setting {@code live}, and the
+     * application has started without an instance of them so far.
+     */
+    static boolean isAnnotated(InjectableBean<?> bean) {
+        return bean.getKind() == InjectableBean.Kind.PRODUCER_METHOD
+                || Stream.concat(Stream.of(bean.getBeanClass()), bean.getStereotypes().stream())
+                        .anyMatch(it -> it.isAnnotationPresent(ConfigScoped.class));
+    }
+
+    static String describe(InjectableBean<?> bean) {
+        return bean.getKind() == InjectableBean.Kind.PRODUCER_METHOD
+                ? bean.getImplementationClass().getName() + " of " + bean.getBeanClass().getName()
+                : bean.getBeanClass().getName();
+    }
+}

@@ -1,0 +1,52 @@
+package io.quarkiverse.raftconfig.live;
+
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.source.Inputs;
+import io.quarkiverse.raftconfig.source.RaftConfigSource;
+import io.quarkiverse.raftconfig.state.SeenState;
+
+/** A {@link LiveSetting}, with what it has read and used last. */
+final class FollowedSetting<T> {
+    private final LiveSetting<T> setting;
+    private volatile @Nullable Inputs inputs;
+    private volatile @Nullable Stale stale;
+    private @Nullable T used;
+
+    FollowedSetting(LiveSetting<T> setting) {
+        this.setting = setting;
+    }
+
+    synchronized void follow(RaftConfigSource source, SeenState state) {
+        Inputs last = inputs;
+        if (last != null && !last.differIn(state)) {
+            return;
+        }
+        Inputs now = new Inputs(source);
+        try {
+            T value = now.record(state, setting.reader());
+            if (!Objects.equals(value, used)) {
+                setting.user().accept(value);
+                used = value;
+            }
+            stale = null;
+        } catch (RuntimeException e) {
+            Stale failed = new Stale(setting.owner(), Stale.reason(e));
+            failed.log(state);
+            stale = failed;
+        }
+        inputs = now;
+    }
+
+    @Nullable
+    Inputs inputs() {
+        return inputs;
+    }
+
+    @Nullable
+    Stale stale() {
+        return stale;
+    }
+}

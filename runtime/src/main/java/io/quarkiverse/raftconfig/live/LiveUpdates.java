@@ -1,0 +1,232 @@
+package io.quarkiverse.raftconfig.live;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.inject.Any;
+import jakarta.inject.Singleton;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.state.SeenState;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.InjectableBean;
+import io.quarkus.arc.ManagedContext;
+
+/**
+ * Brings settings and {@link ConfigScoped} beans to the newest state. It has threads of its own, which exist only while there
+ * is work: if a bad timeout has used up the workers of the application, the change that corrects it must still arrive.
+ */
+@Singleton
+public class LiveUpdates {
+    private static final long THREAD_SECONDS = 5;
+
+    private final ConfigContext context = ConfigContext.ofApplication();
+    private final List<FollowedSetting<?>> settings = new CopyOnWriteArrayList<>();
+    /** For the settings and for {@link #eachSecond}. It never blocks. */
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> thread("live", task));
+    /** For constructors and disposers, which may block. */
+    private final ExecutorService workers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, THREAD_SECONDS, TimeUnit.SECONDS,
+            new SynchronousQueue<>(), task -> thread("beans", task));
+    /** Guarded by this, like the next three. */
+    private boolean isFollowing;
+    private boolean isTicking;
+    /** Completed by the round that runs now. */
+    private @Nullable CompletableFuture<Void> running;
+    /** Completed by the round after it. */
+    private @Nullable CompletableFuture<Void> waiting;
+
+    LiveUpdates() {
+        timer.setKeepAliveTime(THREAD_SECONDS, TimeUnit.SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    private Thread thread(String name, Runnable task) {
+        Thread thread = new Thread(task, "raft-config-" + name);
+        thread.setDaemon(true);
+        thread.setContextClassLoader(sources().application());
+        return thread;
+    }
+
+    private Sources sources() {
+        return Objects.requireNonNull(context.sources());
+    }
+
+    /**
+     * Called before the application's own observers of the start.
+     *
+     * @param allMappings whether each injected mapping follows, and not only those of {@link ConfigScoped} beans
+     */
+    public void begin(Sources sources, boolean allMappings) {
+        context.reads(sources);
+        Arc.container().select(LiveSettings.class)
+                .forEach(part -> part.all().forEach(it -> settings.add(new FollowedSetting<>(it))));
+        followSettings();
+        // This also replaces what was created before the configuration was complete.
+        inRequest(() -> context.create(beans(it -> allMappings && Creation.isMapping(it))));
+    }
+
+    /**
+     * Creates all other beans. Called after the application's own observers of the start, on which a constructor may rely.
+     *
+     * @throws RuntimeException if a bean with the annotation can't be created
+     */
+    public void complete() {
+        inRequest(() -> {
+            context.create(beans(it -> !Creation.isMapping(it) && !Creation.isAnnotated(it)));
+            context.require(beans(Creation::isAnnotated));
+        });
+        synchronized (this) {
+            isFollowing = true;
+        }
+        var unused = catchUp();
+    }
+
+    private static List<InjectableBean<?>> beans(Predicate<InjectableBean<?>> which) {
+        return Arc.container().beanManager().getBeans(Object.class, Any.Literal.INSTANCE).stream()
+                .filter(it -> it.getScope() == ConfigScoped.class).<InjectableBean<?>> map(it -> (InjectableBean<?>) it)
+                .filter(it -> !it.isSuppressed() && which.test(it)).toList();
+    }
+
+    /** A bean of another scope is usually created during a request, so its constructor may need one. */
+    private static void inRequest(Runnable work) {
+        ManagedContext request = Arc.container().requestContext();
+        if (request.isActive()) {
+            work.run();
+            return;
+        }
+        request.activate();
+        try {
+            work.run();
+        } finally {
+            request.terminate();
+        }
+    }
+
+    /** Completes when everything has followed the state that is the newest now, or has failed to. Never blocks. */
+    public synchronized CompletableFuture<Void> catchUp() {
+        if (!isFollowing) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> beans = waiting == null ? new CompletableFuture<>() : waiting;
+        waiting = beans;
+        if (running == null) {
+            beginRound();
+        }
+        return settings.isEmpty() ? beans
+                : CompletableFuture.allOf(beans, CompletableFuture.runAsync(this::followSettings, timer));
+    }
+
+    private void followSettings() {
+        SeenState state = sources().newest();
+        settings.forEach(it -> it.follow(sources().source(), state));
+    }
+
+    private synchronized void beginRound() {
+        running = waiting;
+        waiting = null;
+        if (running != null) {
+            inBackground(() -> follow(null));
+        }
+        keepTicking();
+    }
+
+    private void follow(@Nullable Round begun) {
+        AtomicBoolean hasEnded = new AtomicBoolean(true);
+        try {
+            inRequest(() -> hasEnded.set(context.follow(begun)));
+        } finally {
+            if (hasEnded.get()) {
+                endRound().complete(null);
+            }
+        }
+    }
+
+    private synchronized CompletableFuture<Void> endRound() {
+        CompletableFuture<Void> ended = Objects.requireNonNull(running);
+        beginRound();
+        return ended;
+    }
+
+    private synchronized void inBackground(Runnable work) {
+        if (isFollowing) {
+            workers.execute(work);
+        }
+    }
+
+    private synchronized void keepTicking() {
+        if (isFollowing && !isTicking && (running != null || context.hasWork())) {
+            isTicking = true;
+            var unused = timer.schedule(this::tick, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    private void tick() {
+        try {
+            eachSecond();
+        } finally {
+            synchronized (this) {
+                isTicking = false;
+                keepTicking();
+            }
+        }
+    }
+
+    /** Ends creations that hang, repeats those that have failed, and destroys replaced instances. Tests skip time with it. */
+    public void eachSecond() {
+        Round continued = context.giveUpSlowRound();
+        if (continued != null) {
+            inBackground(() -> follow(continued));
+        }
+        if (context.countDownToRetries()) {
+            var unused = catchUp();
+        }
+        List<Creation> unused = context.takeUnused();
+        if (!unused.isEmpty()) {
+            inBackground(() -> unused.forEach(Creation::destroy));
+        }
+    }
+
+    /** Whether a change of {@code name} reaches a bean or a setting. */
+    public boolean follows(String name) {
+        return Stream.concat(context.inputs(), settings.stream().flatMap(it -> Stream.ofNullable(it.inputs())))
+                .anyMatch(it -> it.include(name));
+    }
+
+    /** Describes what keeps earlier values, because it can't use the present ones. */
+    public List<String> describeStale() {
+        return stale().stream().map(Stale::toString).sorted().toList();
+    }
+
+    Set<Stale> stale() {
+        return Stream.concat(context.stale(), settings.stream().flatMap(it -> Stream.ofNullable(it.stale())))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** From now on, nothing changes. */
+    public synchronized void stop() {
+        isFollowing = false;
+        timer.shutdown();
+        workers.shutdown();
+    }
+
+    /** @param annotated true for the beans with the annotation, false for those that follow by the setting {@code live} */
+    public void destroyBeans(boolean annotated) {
+        context.destroy(it -> Creation.isAnnotated(it) == annotated);
+    }
+}

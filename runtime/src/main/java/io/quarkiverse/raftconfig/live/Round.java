@@ -1,0 +1,222 @@
+package io.quarkiverse.raftconfig.live;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.context.spi.Contextual;
+import jakarta.enterprise.inject.CreationException;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.source.Inputs;
+import io.quarkiverse.raftconfig.state.SeenState;
+import io.quarkus.arc.InjectableBean;
+
+/**
+ * Creates the instances that one state has outdated, on one thread. Callers get none of them before it has ended. A bean that
+ * calls another one while it is created gets the instance of this round, and is created anew whenever that one is.
+ * <p>
+ * No thread can be forced to leave a constructor that hangs. So {@link #giveUp} leaves the thread behind, and returns a round
+ * that continues on another one.
+ */
+final class Round {
+    private static final int CREATE_SECONDS_MAX = 30;
+    /** For a creation whose values have changed again: that change may be the correction. */
+    private static final int OUTDATED_SECONDS_MAX = 5;
+
+    private final Map<Contextual<?>, Slot> before;
+    private final @Nullable Sources sources;
+    private final @Nullable SeenState state;
+    /** Whether to repeat a creation that has failed with the same values. */
+    private final Predicate<Slot.Failed> retries;
+    private final Map<InjectableBean<?>, Slot> resolved = new ConcurrentHashMap<>();
+    private final Set<InjectableBean<?>> resolving = new HashSet<>();
+    /** The innermost first. Guarded by this, like the next two. */
+    private final Deque<Attempt> running = new ArrayDeque<>();
+    private final List<Creation> created = new ArrayList<>();
+    private boolean isGivenUp;
+    private volatile @Nullable Thread thread;
+
+    private record Attempt(Creation creation, boolean isRetry, AtomicInteger seconds) {
+    }
+
+    /** @param sources null, like {@code state}, if the configuration is not complete yet */
+    Round(Map<Contextual<?>, Slot> before, @Nullable Sources sources, @Nullable SeenState state,
+            Predicate<Slot.Failed> retries) {
+        this.before = before;
+        this.sources = sources;
+        this.state = state;
+        this.retries = retries;
+    }
+
+    /**
+     * @param more beans that may have no slot yet
+     * @return the slots of all beans
+     * @throws CancellationException if it was given up
+     */
+    Map<Contextual<?>, Slot> run(Collection<InjectableBean<?>> more) {
+        thread = Thread.currentThread();
+        more.forEach(this::resolve);
+        before.keySet().forEach(it -> resolve((InjectableBean<?>) it));
+        return new HashMap<>(resolved);
+    }
+
+    boolean isOnThisThread() {
+        return thread == Thread.currentThread();
+    }
+
+    @Nullable
+    SeenState state() {
+        return state;
+    }
+
+    /** The innermost creation that runs now. */
+    synchronized @Nullable Creation creation() {
+        Attempt attempt = running.peek();
+        return attempt == null ? null : attempt.creation;
+    }
+
+    /** Those that have succeeded. */
+    synchronized List<Creation> created() {
+        return List.copyOf(created);
+    }
+
+    /** For a call by a bean that is being created. */
+    Object instanceOf(InjectableBean<?> bean) {
+        Slot slot = resolve(bean);
+        Creation caller = creation();
+        if (caller != null) {
+            caller.called.put(bean, Optional.ofNullable(slot.used()));
+        }
+        Object instance = slot.instance();
+        if (instance == null) {
+            throw slot.missing();
+        }
+        return instance;
+    }
+
+    private Slot resolve(InjectableBean<?> bean) {
+        Slot slot = resolved.get(bean);
+        if (slot != null) {
+            return slot;
+        } else if (!resolving.add(bean)) {
+            throw new CreationException(Creation.describe(bean) + " is called while it is being created");
+        }
+        try {
+            slot = next(bean, before.getOrDefault(bean, Slot.EMPTY));
+            resolved.put(bean, slot);
+            return slot;
+        } finally {
+            resolving.remove(bean);
+        }
+    }
+
+    private Slot next(InjectableBean<?> bean, Slot last) {
+        Creation used = last.used();
+        Slot.Failed failed = last.failed();
+        if (used != null && !isOutdated(used)) {
+            // The values may have changed back after a failure.
+            return failed == null ? last : new Slot(used, null);
+        }
+        boolean isRetry = failed != null && !isOutdated(failed.creation());
+        return failed != null && isRetry && !retries.test(failed) ? last : create(bean, last, isRetry);
+    }
+
+    private boolean isOutdated(Creation creation) {
+        if (state != null && (creation.inputs == null || creation.inputs.differIn(state))) {
+            return true;
+        }
+        // If a bean that it has called now calls it, their order has changed.
+        return creation.called.entrySet().stream().anyMatch(it -> resolving.contains(it.getKey())
+                || resolve(it.getKey()).instance() != it.getValue().map(Creation::instance).orElse(null));
+    }
+
+    private Slot create(InjectableBean<?> bean, Slot last, boolean isRetry) {
+        Creation creation = new Creation(bean, sources == null ? null : new Inputs(sources.source()));
+        synchronized (this) {
+            if (isGivenUp) {
+                throw new CancellationException();
+            }
+            running.push(new Attempt(creation, isRetry, new AtomicInteger()));
+        }
+        creation.run(state);
+        synchronized (this) {
+            if (!isGivenUp) {
+                running.pop();
+                return keep(creation, last, isRetry);
+            }
+        }
+        if (creation.failure() == null) {
+            creation.destroy();
+        }
+        throw new CancellationException();
+    }
+
+    private Slot keep(Creation creation, Slot last, boolean isRetry) {
+        Throwable failure = creation.failure();
+        if (failure != null) {
+            return last.after(creation, Stale.reason(failure), isRetry);
+        } else if (last.used() != null) {
+            creation.keepEqualMapping(last.used());
+        }
+        created.add(creation);
+        return new Slot(creation, null);
+    }
+
+    /**
+     * Called once a second, by another thread. If a creation takes too long, it counts as failed, and is interrupted.
+     *
+     * @return the round that continues this one; null if this one goes on
+     */
+    synchronized @Nullable Round giveUp(SeenState newest) {
+        Attempt attempt = running.peek();
+        if (attempt == null || isGivenUp || attempt.seconds.incrementAndGet() <= secondsMax(attempt, newest)) {
+            return null;
+        }
+        isGivenUp = true;
+        Objects.requireNonNull(thread).interrupt();
+        InjectableBean<?> bean = attempt.creation.bean;
+        Round next = new Round(before, sources, state, retries);
+        next.resolved.putAll(resolved);
+        next.created.addAll(created);
+        next.resolved.put(bean, before.getOrDefault(bean, Slot.EMPTY).after(attempt.creation,
+                "its creation has not ended within " + (attempt.seconds.get() - 1) + " seconds", attempt.isRetry));
+        return next;
+    }
+
+    private int secondsMax(Attempt attempt, SeenState newest) {
+        Inputs inputs = attempt.creation.inputs;
+        if (state == null || inputs == null || state.version().equals(newest.version())) {
+            return CREATE_SECONDS_MAX;
+        }
+        // One broken bean must not delay all later changes again and again.
+        return attempt.isRetry ? 1 : inputs.differIn(newest) ? OUTDATED_SECONDS_MAX : CREATE_SECONDS_MAX;
+    }
+
+    /**
+     * Whether its results must never be used: they have values of a trial that has ended meanwhile, or may have combined the
+     * values of one state with the cached names of a later one.
+     */
+    boolean isSpoiledBy(SeenState newest) {
+        if (state == null || state.version().hasNamesOf(newest.version())) {
+            return false;
+        }
+        boolean isReplaced = state.version().replaced() != newest.version().replaced();
+        return created().stream().flatMap(it -> Stream.ofNullable(it.inputs))
+                .anyMatch(it -> isReplaced ? it.differIn(newest) : it.haveOtherElementsIn(newest));
+    }
+}

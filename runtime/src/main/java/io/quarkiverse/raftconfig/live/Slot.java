@@ -1,0 +1,56 @@
+package io.quarkiverse.raftconfig.live;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+import jakarta.enterprise.inject.CreationException;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the scope has of one bean.
+ *
+ * @param used the instance that callers get; null if no creation has succeeded yet
+ * @param failed the last creation, if it has failed
+ */
+record Slot(@Nullable Creation used, @Nullable Failed failed) {
+    static final Slot EMPTY = new Slot(null, null);
+    private static final int RETRY_SECONDS_MAX = 60;
+
+    /**
+     * @param times how often the same values have failed
+     * @param secondsLeft until the next attempt
+     */
+    record Failed(Creation creation, Stale stale, int times, AtomicInteger secondsLeft) {
+        /** A creation that hangs is not repeated: each attempt would keep a thread. */
+        boolean isDue() {
+            return secondsLeft.get() <= 0 && !creation.isRunning();
+        }
+    }
+
+    @Nullable
+    Object instance() {
+        return used == null ? null : used.instance();
+    }
+
+    /** @param isRetry whether the same values have failed before */
+    Slot after(Creation failure, String reason, boolean isRetry) {
+        Failed before = isRetry ? failed : null;
+        int times = before == null ? 1 : before.times + 1;
+        return new Slot(used, new Failed(failure,
+                before == null ? new Stale(Creation.describe(failure.bean), reason) : before.stale, times,
+                new AtomicInteger((int) Math.min(RETRY_SECONDS_MAX, Math.pow(2, times)))));
+    }
+
+    /** Null unless the instance has older values than it should. A bean without an instance throws at each call instead. */
+    @Nullable
+    Stale stale() {
+        return used == null || failed == null ? null : failed.stale;
+    }
+
+    /** What a call of a bean without an instance throws: the same as with another scope. */
+    RuntimeException missing() {
+        Throwable failure = failed == null ? null : failed.creation.failure();
+        return failure instanceof RuntimeException its ? its
+                : new CreationException("a @ConfigScoped bean could not be created", failure);
+    }
+}

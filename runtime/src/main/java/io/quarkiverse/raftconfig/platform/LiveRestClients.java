@@ -1,0 +1,121 @@
+package io.quarkiverse.raftconfig.platform;
+
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.inject.spi.Bean;
+
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.rest.client.RestClientBuilder;
+import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.eclipse.microprofile.rest.client.spi.RestClientListener;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.live.ConfigContext;
+import io.quarkiverse.raftconfig.live.Sources;
+import io.quarkiverse.raftconfig.schema.ExtensionStart;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.InjectableBean;
+import io.smallrye.config.SmallRyeConfig;
+
+/**
+ * The build makes injected REST clients {@link ConfigScoped}. But Quarkus gives each new client the timeouts and headers of the
+ * start, so this listener replaces them. It runs while the bean is created, so the bean depends on what it reads.
+ */
+public class LiveRestClients implements RestClientListener, ExtensionStart {
+    private static final String ALL = "quarkus.rest-client.";
+    /** {@code QuarkusRestClientProperties.STATIC_HEADERS}. */
+    private static final String HEADERS = "io.quarkus.rest.client.static-headers";
+    private static final Set<String> SCHEMES = Set.of("http", "https", "stork", "storks");
+
+    @Override
+    public void onNewClient(Class<?> type, RestClientBuilder builder) {
+        ConfigContext context = ConfigContext.ofApplication();
+        Bean<?> bean = context.beanInCreation();
+        Sources sources = context.sources();
+        // A client that the application builds itself has settings of its own.
+        if (sources == null || bean == null || interfaces(bean).noneMatch(type::equals)) {
+            return;
+        }
+        prefixesOfHeaders(type).forEach(sources.values()::dependOnNamesBelow);
+        // Quarkus reads the address for each new client, but accepts one with which each call fails.
+        requireAddress(type);
+        Map<String, String> headers = headers(own(type));
+        builder.connectTimeout(millis(type, "connect-timeout"), TimeUnit.MILLISECONDS)
+                .readTimeout(millis(type, "read-timeout"), TimeUnit.MILLISECONDS)
+                .property(HEADERS, headers.isEmpty() ? headers(ALL) : headers);
+    }
+
+    @Override
+    public List<Step> steps() {
+        return Arc.container().beanManager().getBeans(Object.class, RestClient.LITERAL).stream()
+                .flatMap(LiveRestClients::interfaces).flatMap(type -> Stream.of(
+                        step(type, "an address that begins with http://, https:// or stork://", () -> requireAddress(type)),
+                        step(type, "a timeout of 0 to " + Integer.MAX_VALUE + " milliseconds",
+                                () -> Stream.of("connect-timeout", "read-timeout").forEach(it -> millis(type, it)))))
+                .toList();
+    }
+
+    private static Step step(Class<?> type, String expected, Runnable work) {
+        return new Step("the REST client " + type.getName(), expected, work, name -> false);
+    }
+
+    /** The interface of a bean that Quarkus has generated, if it follows. */
+    private static Stream<Class<?>> interfaces(Bean<?> bean) {
+        boolean follows = bean.getScope() == ConfigScoped.class && bean.getQualifiers().contains(RestClient.LITERAL)
+                && ((InjectableBean<?>) bean).getKind() == InjectableBean.Kind.CLASS;
+        return !follows ? Stream.empty()
+                : Stream.of(bean.getBeanClass().getInterfaces()).filter(it -> it.isAnnotationPresent(RegisterRestClient.class));
+    }
+
+    /** Quarkus' interceptors find the other forms of the names below it. */
+    private static String own(Class<?> type) {
+        return ALL + '"' + type.getName() + "\".";
+    }
+
+    private static void requireAddress(Class<?> type) {
+        URI address = URI.create(Stream.of("override-uri", "uri", "url")
+                .flatMap(it -> config().getOptionalValue(own(type) + it, String.class).stream()).findFirst()
+                .orElseGet(() -> type.getAnnotation(RegisterRestClient.class).baseUri()));
+        if (address.getAuthority() == null || !SCHEMES.contains(String.valueOf(address.getScheme()).toLowerCase(Locale.ROOT))) {
+            throw new IllegalArgumentException(
+                    "The address of " + type.getName() + " must begin with http://, https:// or stork://");
+        }
+    }
+
+    private static long millis(Class<?> type, String setting) {
+        long millis = config().getOptionalValue(own(type) + setting, Long.class)
+                .orElseGet(() -> config().getValue(ALL + setting, Long.class));
+        if (millis < 0 || millis > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(setting + " of " + type.getName() + " must be from 0 to " + Integer.MAX_VALUE);
+        }
+        return millis;
+    }
+
+    private static Map<String, String> headers(String prefix) {
+        Map<String, String> headers = new HashMap<>();
+        config().getMapKeys(prefix + "headers").forEach(
+                (key, name) -> config().getOptionalValue(name, String.class).ifPresent(it -> headers.put(key, it)));
+        if (headers.values().stream().anyMatch(it -> it.contains("\r") || it.contains("\n"))) {
+            throw new IllegalArgumentException("A header of " + prefix + "headers has a line break");
+        }
+        return headers;
+    }
+
+    private static Stream<String> prefixesOfHeaders(Class<?> type) {
+        String key = type.getAnnotation(RegisterRestClient.class).configKey();
+        return Stream.concat(Stream.of(ALL), Stream.of(type.getName(), type.getSimpleName(), key)
+                .flatMap(it -> Stream.of(ALL + it + ".", ALL + '"' + it + "\".", it + "/mp-rest/"))).map(it -> it + "headers");
+    }
+
+    private static SmallRyeConfig config() {
+        return ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
+    }
+}

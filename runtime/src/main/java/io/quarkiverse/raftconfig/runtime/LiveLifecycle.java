@@ -1,0 +1,55 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.context.Destroyed;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
+
+import io.quarkiverse.raftconfig.live.LiveUpdates;
+import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+
+/** Starts and stops {@link LiveUpdates}. Only an application with {@code @ConfigScoped} or the setting {@code live} has it. */
+@Singleton
+public class LiveLifecycle {
+    private final LiveUpdates updates;
+
+    LiveLifecycle(LiveUpdates updates) {
+        this.updates = updates;
+    }
+
+    /** After the scheduler has started. */
+    void begin(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) StartupEvent event, RaftConfigBuildTimeConfig config) {
+        RaftConfigHolder.ifRunning(node -> {
+            updates.begin(node.sources(), config.follows(Live.MAPPINGS));
+            node.liveValues().alsoStale(updates::describeStale);
+            node.uses().alsoLive(updates::follows);
+            node.follows(updates::catchUp);
+        });
+    }
+
+    /** Before {@link ConfigEvents}: if this fails, the start counts as failed. */
+    void complete(@Observes @Priority(Integer.MAX_VALUE - 1) StartupEvent event) {
+        RaftConfigHolder.ifRunning(node -> updates.complete());
+    }
+
+    void stop(@Observes @Priority(1) ShutdownEvent event) {
+        updates.stop();
+    }
+
+    /** ArC does not destroy the contexts of extensions. A bean of the application may call others while it is destroyed. */
+    void destroyAnnotated(@Observes @BeforeDestroyed(ApplicationScoped.class) Object event) {
+        updates.stop();
+        updates.destroyBeans(true);
+    }
+
+    /** Last, because these are mostly REST clients, which other beans may call while they are destroyed. */
+    void destroyOthers(@Observes @Destroyed(ApplicationScoped.class) Object event) {
+        updates.destroyBeans(false);
+    }
+}

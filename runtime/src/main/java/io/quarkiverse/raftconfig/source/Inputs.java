@@ -1,0 +1,72 @@
+package io.quarkiverse.raftconfig.source;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+import io.quarkiverse.raftconfig.state.ApplicationState;
+import io.quarkiverse.raftconfig.state.SeenState;
+
+/**
+ * What one piece of work has read from the replicated properties. It is more exact than a {@link Reading}, because the work is
+ * expensive: it compares values instead of revisions, and only the names that are elements of what was read. Other threads can
+ * ask it while the work runs.
+ */
+public final class Inputs {
+    private final RaftConfigSource source;
+    private final Map<String, Optional<String>> values = new ConcurrentHashMap<>();
+    /** By the name of a list, a map or a mapping, the stored names below it. */
+    private final Map<String, Set<String>> elements = new ConcurrentHashMap<>();
+
+    public Inputs(RaftConfigSource source) {
+        this.source = source;
+    }
+
+    /** Calls {@code work} on this thread while the configuration shows {@code state}. Also records if it fails. */
+    public <T> T record(SeenState state, Supplier<T> work) {
+        return source.recording(new Reading(state, null, this), work);
+    }
+
+    void lookedUp(String name, ApplicationState state) {
+        if (values.putIfAbsent(name, Optional.ofNullable(source.valueIn(state, name))) == null) {
+            source.forms().wholes(name).forEach(it -> listed(it, state));
+            if (!source.forms().singles().test(name)) {
+                listed(name, state);
+            }
+        }
+    }
+
+    void listed(String parent, ApplicationState state) {
+        elements.computeIfAbsent(parent, it -> below(it, state));
+    }
+
+    /** Whether the work has asked for {@code name}, also in vain. */
+    public boolean include(String name) {
+        return values.containsKey(name);
+    }
+
+    /** Whether the work would read something else in {@code state}. */
+    public boolean differIn(SeenState state) {
+        return values.entrySet().stream()
+                .anyMatch(it -> !Objects.equals(it.getValue().orElse(null), source.valueIn(state, it.getKey())))
+                || haveOtherElementsIn(state);
+    }
+
+    /** Whether a list, a map or a mapping that the work has read has other names in {@code state}. */
+    public boolean haveOtherElementsIn(SeenState state) {
+        return elements.entrySet().stream().anyMatch(it -> !it.getValue().equals(below(it.getKey(), state)));
+    }
+
+    private static Set<String> below(String parent, ApplicationState state) {
+        Set<String> names = new HashSet<>();
+        for (String start : parent.isEmpty() ? List.of("") : List.of(parent + ".", parent + "[")) {
+            names.addAll(state.properties().subMap(start, start + Character.MAX_VALUE).keySet());
+        }
+        return names;
+    }
+}
