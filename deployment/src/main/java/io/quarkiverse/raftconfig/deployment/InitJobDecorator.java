@@ -27,6 +27,12 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
     /** Enough to take the values of a member without a majority. */
     private static final String TIMEOUT = "15s";
 
+    private final Workload workload;
+
+    InitJobDecorator(Workload workload) {
+        this.workload = workload;
+    }
+
     @Override
     @SuppressWarnings({ "unchecked", "rawtypes" })
     public Class<? extends Decorator>[] after() {
@@ -40,9 +46,10 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
         for (HasMetadata item : items) {
             if (item instanceof Job job && isInitJob(job)) {
                 PodSpec pod = job.getSpec().getTemplate().getSpec();
-                leaveCluster(PodSettings.of(pod));
-                items.stream().filter(StatefulSet.class::isInstance).map(StatefulSet.class::cast).findFirst().ifPresent(set -> {
-                    follow(PodSettings.of(pod), set);
+                PodSettings settings = new PodSettings(pod.getContainers().get(0));
+                leaveCluster(settings);
+                workload.statefulSet(items).ifPresent(set -> {
+                    follow(settings, set);
                     restrict(pod, job.getMetadata().getName(), set.getSpec().getTemplate().getSpec());
                 });
             }
@@ -65,8 +72,8 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
         job.set("health.readiness", "once");
     }
 
-    private static void follow(PodSettings job, StatefulSet set) {
-        PodSettings members = PodSettings.of(set.getSpec().getTemplate().getSpec());
+    private void follow(PodSettings job, StatefulSet set) {
+        PodSettings members = new PodSettings(workload.container(set.getSpec().getTemplate().getSpec()));
         if (members.has("follow")) {
             return;
         }
@@ -79,12 +86,12 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
     }
 
     /** A namespace that only accepts restricted pods would reject the Job, and the container that waits for it. */
-    private static void restrict(PodSpec job, String name, PodSpec members) {
+    private void restrict(PodSpec job, String name, PodSpec members) {
         if (job.getSecurityContext() == null) {
             job.setSecurityContext(members.getSecurityContext());
         }
         // These have no volume for temporary files.
-        SecurityContext context = new SecurityContextBuilder(members.getContainers().get(0).getSecurityContext())
+        SecurityContext context = new SecurityContextBuilder(workload.container(members).getSecurityContext())
                 .withReadOnlyRootFilesystem(null).build();
         List<Container> containers = new ArrayList<>(job.getContainers());
         members.getInitContainers().stream().filter(it -> it.getArgs().contains(name)).forEach(containers::add);

@@ -20,14 +20,15 @@ final class KubernetesProcessor {
         // Without that extension there are no targets, and the classes of the decorators can't be loaded.
         targets.stream().filter(KubernetesDeploymentTargetBuildItem::isEnabled)
                 .map(KubernetesDeploymentTargetBuildItem::getName).distinct().forEach(it -> {
-                    decorators.produce(new DecoratorBuildItem(it, new StatefulSetDecorator(it)));
-                    decorators.produce(new DecoratorBuildItem(it, new ReadinessDecorator(workload(it, application))));
-                    decorators.produce(new DecoratorBuildItem(it, new InitJobDecorator()));
+                    Workload workload = new Workload(name(it, application));
+                    decorators.produce(new DecoratorBuildItem(it, new StatefulSetDecorator(it, workload)));
+                    decorators.produce(new DecoratorBuildItem(it, new ReadinessDecorator(workload)));
+                    decorators.produce(new DecoratorBuildItem(it, new InitJobDecorator(workload)));
                 });
     }
 
     /** The name of the application's own Deployment or StatefulSet. */
-    private static String workload(String target, ApplicationInfoBuildItem application) {
+    private static String name(String target, ApplicationInfoBuildItem application) {
         String settings = target.equals("openshift") ? target : "kubernetes";
         return ConfigProvider.getConfig().getOptionalValue("quarkus." + settings + ".name", String.class)
                 .orElse(application.getName());

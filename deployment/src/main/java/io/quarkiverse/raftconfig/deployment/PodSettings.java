@@ -9,18 +9,12 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 
 /** The settings of the node in a generated pod. Names are those below {@code quarkus.raft-config}. */
 record PodSettings(Container container) {
-    /** The application is the first container. */
-    static PodSettings of(PodSpec pod) {
-        return new PodSettings(pod.getContainers().get(0));
-    }
-
     static String variable(String name) {
         return RaftConfigSettings.key(name).replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
     }

@@ -17,10 +17,9 @@ final class ReadinessDecorator extends Decorator<KubernetesListBuilder> {
     private static final String SETTING = "health.readiness";
     static final String VARIABLE = PodSettings.variable(SETTING);
 
-    private final String workload;
+    private final Workload workload;
 
-    /** @param workload the name of the application's own: the manifest may have others, such as a database */
-    ReadinessDecorator(String workload) {
+    ReadinessDecorator(Workload workload) {
         this.workload = workload;
     }
 
@@ -35,7 +34,7 @@ final class ReadinessDecorator extends Decorator<KubernetesListBuilder> {
     public void visit(KubernetesListBuilder list) {
         List<HasMetadata> items = list.buildItems();
         for (HasMetadata item : items) {
-            boolean isOwn = workload.equals(item.getMetadata().getName());
+            boolean isOwn = workload.owns(item);
             if (isOwn && item instanceof StatefulSet set) {
                 complete(set.getSpec().getTemplate().getSpec());
             } else if (isOwn && item instanceof Deployment deployment) {
@@ -46,8 +45,7 @@ final class ReadinessDecorator extends Decorator<KubernetesListBuilder> {
     }
 
     private void complete(PodSpec pod) {
-        PodSettings settings = pod.getContainers().stream().filter(it -> workload.equals(it.getName())).findFirst()
-                .map(PodSettings::new).orElseGet(() -> PodSettings.of(pod));
+        PodSettings settings = new PodSettings(workload.container(pod));
         if (!settings.has(SETTING)) {
             settings.set(SETTING, "once");
         }

@@ -55,10 +55,12 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
             .withTimeoutSeconds(10).withSuccessThreshold(1).withFailureThreshold(3).build();
 
     private final String target;
+    private final Workload workload;
 
     /** @param target as in {@code quarkus.kubernetes.deployment-target} */
-    StatefulSetDecorator(String target) {
+    StatefulSetDecorator(String target, Workload workload) {
         this.target = target;
+        this.workload = workload;
     }
 
     /** After those that make the StatefulSet, and those that configure it. */
@@ -71,7 +73,7 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
 
     @Override
     public void visit(KubernetesListBuilder list) {
-        if (list.buildItems().stream().noneMatch(StatefulSet.class::isInstance)) {
+        if (workload.statefulSet(list.buildItems()).isEmpty()) {
             LOG.warnf(
                     "The generated manifest %s.yml has no StatefulSet, so its pods lose their data. This is fine for followers. "
                             + "For members of a cluster of quarkus-raft-config, %s",
@@ -80,7 +82,7 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
         }
         List<HasMetadata> items = new ArrayList<>();
         for (HasMetadata item : list.buildItems()) {
-            if (item instanceof StatefulSet set) {
+            if (item instanceof StatefulSet set && workload.owns(set)) {
                 String name = set.getMetadata().getName();
                 int first = items.size();
                 items.add(completed(set, (StatefulSet) template("statefulset.yaml", name).get(0)));
@@ -89,7 +91,7 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
                 items.addAll(template("poddisruptionbudget.yaml", name));
                 items.subList(first, items.size())
                         .forEach(it -> it.getMetadata().setNamespace(set.getMetadata().getNamespace()));
-            } else if (item instanceof Service service) {
+            } else if (item instanceof Service service && workload.owns(service)) {
                 items.add(new ServiceBuilder(service).editSpec().removeFromSelector(VERSION).endSpec().build());
             } else {
                 items.add(item);
@@ -140,7 +142,8 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
 
     private PodSpec completed(PodSpec pod, PodSpec wanted, int replicas) {
         List<Container> containers = new ArrayList<>(pod.getContainers());
-        containers.set(0, completed(containers.get(0), wanted.getContainers().get(0), replicas));
+        Container own = workload.container(pod);
+        containers.set(containers.indexOf(own), completed(own, wanted.getContainers().get(0), replicas));
         PodSpecBuilder builder = new PodSpecBuilder(pod).withContainers(containers)
                 .withEnableServiceLinks(wanted.getEnableServiceLinks())
                 .withTerminationGracePeriodSeconds(Math.max(wanted.getTerminationGracePeriodSeconds(),

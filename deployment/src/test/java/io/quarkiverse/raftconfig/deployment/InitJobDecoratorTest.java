@@ -59,8 +59,9 @@ class InitJobDecoratorTest {
 
     private static List<HasMetadata> decorated(HasMetadata... items) {
         KubernetesListBuilder list = new KubernetesListBuilder().withItems(items);
-        new StatefulSetDecorator("kubernetes").visit(list);
-        new InitJobDecorator().visit(list);
+        Workload shop = new Workload("shop");
+        new StatefulSetDecorator("kubernetes", shop).visit(list);
+        new InitJobDecorator(shop).visit(list);
         return list.buildItems();
     }
 

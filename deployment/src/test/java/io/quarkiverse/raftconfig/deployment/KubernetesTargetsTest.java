@@ -43,6 +43,8 @@ class KubernetesTargetsTest {
     static final QuarkusProdModeTest APPLICATION = new QuarkusProdModeTest()
             .withApplicationRoot(jar -> jar.addAsResource(new StringAsset("""
                     quarkus.kubernetes.deployment-target=kubernetes,openshift,minikube
+                    quarkus.kubernetes.name=shop
+                    quarkus.openshift.name=shop
                     quarkus.kubernetes.deployment-kind=StatefulSet
                     quarkus.openshift.deployment-kind=StatefulSet
                     quarkus.openshift.service-account=shop
@@ -54,7 +56,7 @@ class KubernetesTargetsTest {
             .setForcedDependencies(
                     Stream.of("quarkus-kubernetes", "quarkus-openshift", "quarkus-minikube", "quarkus-smallrye-health")
                             .map(it -> Dependency.of("io.quarkus", it, Version.getVersion())).toList())
-            .setApplicationName("shop")
+            .setApplicationName("shop-service")
             .setLogRecordPredicate(it -> it.getLevel().intValue() >= Level.WARNING.intValue())
             .setRun(false);
 

@@ -1,0 +1,31 @@
+package io.quarkiverse.raftconfig.deployment;
+
+import java.util.List;
+import java.util.Optional;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+
+/**
+ * Finds the application in a manifest. Quarkus adds what is in {@code src/main/kubernetes}, such as a database or a sidecar,
+ * and that must stay as it is.
+ *
+ * @param name which Quarkus gives to the Deployment or StatefulSet, its container and its Service
+ */
+record Workload(String name) {
+    boolean owns(HasMetadata resource) {
+        return resource.getMetadata() != null && name.equals(resource.getMetadata().getName());
+    }
+
+    Optional<StatefulSet> statefulSet(List<HasMetadata> manifest) {
+        return manifest.stream().filter(it -> it instanceof StatefulSet && owns(it)).map(StatefulSet.class::cast).findFirst();
+    }
+
+    /** The first one if none has the name: {@code quarkus.kubernetes.container-name} can change it. */
+    Container container(PodSpec pod) {
+        return pod.getContainers().stream().filter(it -> name.equals(it.getName())).findFirst()
+                .orElse(pod.getContainers().get(0));
+    }
+}
