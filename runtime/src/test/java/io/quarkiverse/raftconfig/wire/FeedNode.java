@@ -66,11 +66,15 @@ final class FeedNode implements AutoCloseable {
 
     /** Why this node can't follow the one at {@code address}. */
     String failureAt(String address) {
+        return String.valueOf(unreachableAt(address).getMessage());
+    }
+
+    FeedTransport.UnreachableException unreachableAt(String address) {
         try {
             dial(address);
         } catch (CompletionException e) {
-            if (e.getCause() instanceof FeedTransport.UnreachableException) {
-                return String.valueOf(e.getCause().getMessage());
+            if (e.getCause() instanceof FeedTransport.UnreachableException its) {
+                return its;
             }
             throw e;
         }

@@ -4,8 +4,12 @@ import static io.quarkiverse.raftconfig.wire.PeerTransportTest.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+
+import javax.net.ssl.X509ExtendedTrustManager;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -15,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.log.Logged;
+import io.quarkiverse.raftconfig.ports.FeedTransport.UnreachableException;
 import io.quarkiverse.raftconfig.wire.tls.FollowToken;
 import io.quarkiverse.raftconfig.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.wire.tls.SecretCredentials;
@@ -106,6 +111,59 @@ class FollowerTrustTest {
                     .anyMatch(it -> it.contains("Node member rejected a connection from 127.0.0.1 to its followers' port: "
                             + "it speaks without TLS")));
         }
+    }
+
+    /** A rejection stops a follower that would start or become ready during an outage. */
+    @Test
+    void wrongCredentialsAreARejection() {
+        FeedNode member = withSecret("member", NEW, null).open();
+        PeerSecurity trustsAll = new PeerSecurity(new TrustsAll(SecretCredentials.of(OLD, null, new NodeId("c"))), false);
+
+        for (FeedNode follower : List.of(withSecret("a", OLD, null), withToken("b", OLD), node("c", trustsAll))) {
+            assertThat(follower.unreachableAt(member.address()).isRejection()).isTrue();
+        }
+    }
+
+    @Test
+    void aRejectionCountsEvenIfOtherAddressesFailLater() {
+        // given a name with the address of a member, and many times that of a node that is full
+        FeedNode member = withSecret("member", NEW, null).open();
+        FeedNode full = new FeedNode("full", PeerSecurity.NONE,
+                new FeedSettings("127.0.0.2", member.port(), 0, 100, 30_000, 30_000));
+        nodes.add(full.open());
+        List<String> hosts = new ArrayList<>(Collections.nCopies(20, "127.0.0.2"));
+        hosts.add("127.0.0.1");
+        FeedNode follower = new FeedNode(new PeerSecurity(SecretCredentials.of(OLD, null, new NodeId("a")), false), hosts);
+        nodes.add(follower);
+
+        // when a follower with another secret tries them in any order
+        UnreachableException failure = follower.unreachableAt("shop-peers:" + member.port());
+
+        // then it reports the rejection
+        assertThat(failure).hasMessageContaining("its certificate is not from an authority");
+        assertThat(failure.isRejection()).isTrue();
+    }
+
+    @Test
+    void anExpiredCertificateOfTheMemberIsAnOutage() throws GeneralSecurityException {
+        // given a follower with the right secret, in whose year the certificate of the member has expired
+        FeedNode member = withSecret("member", NEW, null).open();
+        X509ExtendedTrustManager trust = PeerTlsTest.trustAfterExpiry(NEW);
+        FeedNode follower = node("a", new PeerSecurity(
+                new SecretCredentials(SecretCredentials.of(NEW, null, new NodeId("a")).keyManager(), trust, trust), false));
+
+        UnreachableException failure = follower.unreachableAt(member.address());
+
+        assertThat(failure).hasMessage("its certificate has expired");
+        assertThat(failure.isRejection()).isFalse();
+    }
+
+    @Test
+    void aMemberThatIsDownIsAnOutage() {
+        FeedNode gone = new FeedNode("member", PeerSecurity.NONE).open();
+        gone.close();
+
+        assertThat(withToken("a", NEW).unreachableAt(gone.address()).isRejection()).isFalse();
     }
 
     /** The client does not check who serves: the server must still check who follows. */

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.Socket;
+import java.security.GeneralSecurityException;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.PKIXBuilderParameters;
@@ -149,12 +150,7 @@ class PeerTlsTest {
     void saysThatACertificateHasExpired() throws Exception {
         // given a node in whose year the certificates of all others have expired
         SecretCredentials ours = SecretCredentials.of(SECRET, null, new NodeId("a"));
-        PKIXBuilderParameters parameters = new PKIXBuilderParameters(Set.of(PeerAuthority.of(SECRET).anchor()), null);
-        parameters.setRevocationEnabled(false);
-        parameters.setDate(Date.from(Instant.parse("+10001-01-01T00:00:00Z")));
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(new CertPathTrustManagerParameters(parameters));
-        TransportNode a = node("a", with(ours.keyManager(), (X509ExtendedTrustManager) trust.getTrustManagers()[0]));
+        TransportNode a = node("a", with(ours.keyManager(), trustAfterExpiry(SECRET)));
         TransportNode b = node("b", TransportNode.tls("b", SECRET));
 
         // when they dial each other
@@ -166,6 +162,16 @@ class PeerTlsTest {
         awaitReason(b, a, "it rejects the certificate of this node");
         awaitWarning("Node a can't connect to peer b: its certificate has expired");
         awaitWarning("Node a rejected a connection from 127.0.0.1 to its peer port: its certificate has expired");
+    }
+
+    /** Trusts the certificates of {@code secret}, in a year in which they have expired. */
+    static X509ExtendedTrustManager trustAfterExpiry(String secret) throws GeneralSecurityException {
+        PKIXBuilderParameters parameters = new PKIXBuilderParameters(Set.of(PeerAuthority.of(secret).anchor()), null);
+        parameters.setRevocationEnabled(false);
+        parameters.setDate(Date.from(Instant.parse("+10001-01-01T00:00:00Z")));
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(new CertPathTrustManagerParameters(parameters));
+        return (X509ExtendedTrustManager) trust.getTrustManagers()[0];
     }
 
     /** Else every node could speak, and vote, for all others. */
