@@ -107,7 +107,7 @@ public final class VirtualCluster {
     }
 
     /** Of all nodes. */
-    WorkTimes times() {
+    public WorkTimes times() {
         return times;
     }
 

@@ -50,6 +50,7 @@ import io.quarkiverse.raftconfig.rest.http.WatchTimes;
 import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.ImaginedConfig;
+import io.quarkiverse.raftconfig.schema.NextStart;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Readers;
@@ -62,12 +63,14 @@ import io.quarkiverse.raftconfig.source.Forms;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.source.Shadows;
+import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
 import io.quarkiverse.raftconfig.trial.Look;
 import io.quarkiverse.raftconfig.write.CheckedFollowersWrites;
 import io.quarkiverse.raftconfig.write.DuePlans;
+import io.quarkiverse.raftconfig.write.ValueRules;
 import io.quarkiverse.raftconfig.write.WriteLimits;
 import io.quarkiverse.raftconfig.write.WriteRules;
 import io.smallrye.config.ConfigValidator;
@@ -122,7 +125,9 @@ public final class WiredNode {
         PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, List.of(PROFILE));
         ImaginedConfig imagined = new ImaginedConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application);
         OldValues oldValues = new OldValues(schema, uses, reads.reads(), imagined, shown.now(), shown::now);
-        client = new ConfigClient(node, new WriteRules(WriteLimits.DEFAULTS, values::problems, encryption),
+        uses.startHasEnded(loop::execute);
+        NextStart start = new NextStart(schema, uses, imagined, values, ConfigValidator.EMPTY);
+        client = new ConfigClient(node, new WriteRules(WriteLimits.DEFAULTS, new Declared(values, start), encryption),
                 new OnLoop(loop::execute), 100);
         api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), schema, values, uses, oldValues,
                 new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY), new Shadows(config, source), WatchTimes.DEFAULTS,
@@ -215,6 +220,23 @@ public final class WiredNode {
             running.set(null, null);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    private record Declared(DeclaredValues values, NextStart start) implements ValueRules {
+        @Override
+        public List<String> problems(String name, String value) {
+            return values.problems(name, value);
+        }
+
+        @Override
+        public boolean mayPreventNextStart(Transaction.Change change) {
+            return start.mayDependOn(change);
+        }
+
+        @Override
+        public List<Violation> problemsOfNextStart(List<Transaction.Change> changes, ImaginedState before) {
+            return start.problems(changes, before);
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -30,6 +31,7 @@ import io.quarkiverse.raftconfig.ports.WorkTimes;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
 import io.quarkiverse.raftconfig.runtime.WiredNode.Deployment;
 import io.quarkiverse.raftconfig.schema.Declaration;
+import io.quarkiverse.raftconfig.schema.Trait;
 import io.quarkiverse.raftconfig.schema.ValueType;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
@@ -43,6 +45,9 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 final class Installation {
     /** The value of each name in {@code application.properties}. */
     static final String DEPLOYED_VALUE = "0";
+
+    /** The shop injects it, and does not start without a value. The application {@code orders} does not know it. */
+    static final String REQUIRED = "shop.name";
 
     /** Long past, so that a write fails if it reads the real clock. Within a second, because plans have whole seconds. */
     private static final Instant BEGIN = Instant.parse("2020-01-01T00:00:00.700Z");
@@ -67,6 +72,7 @@ final class Installation {
     private final long wallOffsetMillis;
     private final Map<String, WiredNode> nodes = new TreeMap<>();
     private final NodeId leader;
+    private int linearizableReads;
     private Consumer<WiredNode> onStart = node -> {
     };
 
@@ -85,6 +91,7 @@ final class Installation {
         this.feed = new VirtualFeed(time());
         this.wallOffsetMillis = now.toEpochMilli() - new SimLoop(time()).wallClockMillis();
         this.clock = newLoop();
+        cluster.times().recordWith((work, detail, nanos) -> linearizableReads += work == WorkTimes.Work.READ ? 1 : 0);
         List<NodeId> founders = IntStream.rangeClosed(1, members).mapToObj(VirtualCluster::id).toList();
         founders.forEach(it -> cluster.network().readsUpTo(it, level.number));
         start(founders);
@@ -127,7 +134,7 @@ final class Installation {
 
     /** The second application, as a follower. */
     WiredNode startOrders() {
-        return follow(deployment("orders", Integer.class));
+        return follow(deployment("orders", Integer.class, List.of()));
     }
 
     private WiredNode follow(Deployment deployment) {
@@ -135,7 +142,7 @@ final class Installation {
         Lanes lanes = new Lanes(loop::execute, loop::execute, loop::execute, loop::kill);
         SplittableRandom random = new SplittableRandom(nodes.size());
         FollowerNode follower = new FollowerNode(new NodeId(deployment.name() + "-follower"),
-                new FollowerNode.Ports(loop, lanes, feed, FollowerNode.Keeper.NONE, new WorkTimes()), 0, random);
+                new FollowerNode.Ports(loop, lanes, feed, FollowerNode.Keeper.NONE, cluster.times()), 0, random);
         follower.start(null, List.of(leader + ":7431"), null, random);
         WiredNode node = new WiredNode(follower, loop, deployment);
         nodes.put(node.id(), node);
@@ -146,15 +153,19 @@ final class Installation {
     }
 
     Deployment shop() {
-        return deployment("shop", String.class);
+        return deployment("shop", String.class,
+                List.of(new Declaration(REQUIRED, ValueType.of(String.class), false, true, "shop",
+                        "name", false, null, List.of(), null, true, Set.of(Trait.INJECTED))));
     }
 
-    private Deployment deployment(String application, Class<?> type) {
+    private Deployment deployment(String application, Class<?> type, List<Declaration> more) {
         List<String> names = Stream.of(Name.values()).map(Name::read).toList();
         List<String> listed = List.of("shop.*");
         return new Deployment(application,
-                names.stream().map(it -> new Declaration(it.replace("[1]", "[*]"), ValueType.of(type), false, true, application,
-                        "field", false, null, List.of())).toList(),
+                Stream.concat(more.stream(), names.stream()
+                        .map(it -> new Declaration(it.replace("[1]", "[*]"), ValueType.of(type), false, true, application,
+                                "field", false, null, List.of())))
+                        .toList(),
                 names.stream().collect(Collectors.toMap(it -> it, it -> DEPLOYED_VALUE)),
                 safeguard == Safeguard.TRIED ? listed : List.of(), safeguard == Safeguard.APPROVED ? listed : List.of());
     }
@@ -203,6 +214,11 @@ final class Installation {
 
     private List<NodeId> others() {
         return cluster.running().stream().filter(it -> !it.equals(leader)).toList();
+    }
+
+    /** How many all nodes have made. That of a follower counts twice, because its member makes one for it. */
+    int linearizableReads() {
+        return linearizableReads;
     }
 
     VirtualTime time() {
