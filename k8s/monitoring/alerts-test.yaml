@@ -264,4 +264,4 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: a can't use 1 new values, and keeps the earlier ones
-              description: The log has their names (RAFTCFG05301). Correct the values, or roll back.
+              description: The log has their names (RAFTCFG05301, RAFTCFG05307). Correct the values, or roll back.

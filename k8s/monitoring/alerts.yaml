@@ -95,7 +95,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} can't use {{ $value }} new values, and keeps the earlier ones"
-          description: The log has their names (RAFTCFG05301). Correct the values, or roll back.
+          description: The log has their names (RAFTCFG05301, RAFTCFG05307). Correct the values, or roll back.
       - alert: RaftConfigRestartPending
         expr: raft_config_restart_pending > 0
         for: 1h

@@ -12,6 +12,7 @@ import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.DotName;
+import org.jboss.jandex.FieldInfo;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
 import org.jspecify.annotations.Nullable;
@@ -104,8 +105,10 @@ final class BeanClasses {
 
     /** Such a bean then sees one revision of the mapping in each call. */
     boolean injectsMapping(ClassInfo type) {
-        return JandexTypes.withSuperclasses(type, all).flatMap(it -> it.fields().stream())
-                .map(it -> index.getClassByName(it.type().name()))
+        return JandexTypes.withSuperclasses(type, all)
+                .flatMap(it -> Stream.concat(it.fields().stream().map(FieldInfo::type),
+                        it.constructors().stream().flatMap(its -> its.parameterTypes().stream())))
+                .map(it -> index.getClassByName(it.name()))
                 .anyMatch(it -> it != null && it.hasDeclaredAnnotation(ConfigMapping.class));
     }
 
@@ -119,7 +122,7 @@ final class BeanClasses {
         List<ClassInfo> classes = JandexTypes.withSuperclasses(type, all).toList();
         return Stream.of(Stream.ofNullable(state.of(type)), classes.stream().flatMap(BeanClasses::callbacks),
                 supertypes(type).skip(1).map(it -> it.name().withoutPackagePrefix())
-                        .filter(it -> CALLED_ONCE.stream().anyMatch(it::endsWith)).map(it -> "it is a " + it),
+                        .filter(it -> CALLED_ONCE.stream().anyMatch(it::endsWith)).map(it -> "it implements " + it + ", which is called once"),
                 index.getKnownDirectSubclasses(type.name()).stream().map(it -> it.name() + " would inherit its scope"),
                 hasProxy ? Stream.<String> empty() : Stream.ofNullable(whyItCanHaveNoProxy(type, classes)))
                 .flatMap(it -> it).findFirst().orElse(null);

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.test;
 
+import io.quarkiverse.raftconfig.ConfigScoped;
+
 import static io.restassured.RestAssured.when;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.empty;
@@ -21,6 +23,7 @@ import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.node.Node;
+import io.quarkus.arc.ClientProxy;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 
@@ -33,6 +36,7 @@ class DisabledTest {
             .withApplicationRoot(jar -> jar.addClasses(StoredState.class, Remains.class))
             .overrideConfigKey("quarkus.raft-config.enabled", "false")
             .overrideConfigKey("quarkus.raft-config.rest.enabled", "true")
+            .overrideConfigKey("quarkus.raft-config.live", "all")
             .overrideRuntimeConfigKey("shop.address", "http://localhost:1")
             .overrideRuntimeConfigKey("terms.days", "14")
             .overrideRuntimeConfigKey("quarkus.raft-config.data-dir", DIRECTORY.toString())
@@ -59,10 +63,29 @@ class DisabledTest {
     @Inject
     Config config;
 
+    @Inject
+    Bills bills;
+
     @ConfigMapping(prefix = "terms")
     public interface Terms {
         /** Until a bill is due. */
         int days();
+    }
+
+    @ConfigScoped
+    public static class Bills {
+        @Inject
+        Terms terms;
+
+        int days() {
+            return terms.days();
+        }
+    }
+
+    @Test
+    void aConfigScopedBeanHasOneInstance() {
+        assertThat(bills.days()).isEqualTo(14);
+        assertThat(bills).isInstanceOf(ClientProxy.class);
     }
 
     @Test

@@ -1,5 +1,9 @@
 package io.quarkiverse.raftconfig.it.shop;
 
+import io.quarkiverse.raftconfig.LiveValue;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -21,22 +25,22 @@ import jakarta.ws.rs.core.Response.Status;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-import io.quarkiverse.raftconfig.LiveValue;
 
 /**
  * Passes payments on to a payment service. Its address and the rest can change at any time; without an address, there is none.
  */
+@ConfigScoped
 @Path("/shop/payments")
 public class Payments {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    private final LiveValue<Optional<URI>> address;
-    private final LiveValue<Duration> timeout;
+    private final Optional<URI> address;
+    private final Duration timeout;
     private final LiveValue<Integer> receiptBytesMax;
 
     @Inject
-    Payments(@ConfigProperty(name = "shop.payment.address") LiveValue<Optional<URI>> address,
-            @ConfigProperty(name = "shop.payment.timeout", defaultValue = "5s") LiveValue<Duration> timeout,
+    Payments(@ConfigProperty(name = "shop.payment.address") Optional<URI> address,
+            @ConfigProperty(name = "shop.payment.timeout", defaultValue = "5s") Duration timeout,
             @ConfigProperty(name = "shop.payment.receipt-bytes-max", defaultValue = "1000") LiveValue<Integer> receiptBytesMax) {
         this.address = address;
         this.timeout = timeout;
@@ -46,12 +50,12 @@ public class Payments {
     /** @return the receipt */
     @POST
     public String pay(String customer) throws IOException, InterruptedException {
-        URI service = address.get()
+        URI service = address
                 .orElseThrow(() -> new ServerErrorException("the shop has no payment service", Status.SERVICE_UNAVAILABLE));
         // The room for the receipt is reserved first: nobody should pay without one.
         byte[] receipt = new byte[receiptBytesMax.get()];
         try {
-            HttpResponse<InputStream> response = HTTP.send(HttpRequest.newBuilder(service).timeout(timeout.get())
+            HttpResponse<InputStream> response = HTTP.send(HttpRequest.newBuilder(service).timeout(timeout)
                     .POST(BodyPublishers.ofString(customer)).build(), BodyHandlers.ofInputStream());
             try (InputStream body = response.body()) {
                 int length = body.readNBytes(receipt, 0, receipt.length);

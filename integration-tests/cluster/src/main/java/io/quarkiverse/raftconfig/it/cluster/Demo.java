@@ -28,6 +28,7 @@ public final class Demo {
     private static final int FIRST_PORT = 8091;
     private static final int REPLICAS = 3;
     private static final String DISCOUNT = "shop.discount-percent";
+    private static final String PAYMENTS = "shop.payment.address";
 
     private final PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     private final boolean colours = Boolean.getBoolean("demo.colours");
@@ -94,6 +95,7 @@ public final class Demo {
         out.println(bold("  Three replicas of a shop agree on its configuration. There is no config server."));
         found();
         change();
+        movePayments();
         Replica killed = killTheLeader();
         comeBack(killed);
         health();
@@ -149,9 +151,31 @@ public final class Demo {
                 millis(new Percentiles(acknowledged).at(50)), millis(new Percentiles(everywhere).at(50)));
     }
 
+    private void movePayments() {
+        title("3  The shop moves to another payment service, while orders go on");
+        Replica writer = cluster.replicas().get(0);
+        try (DemoOrders orders = new DemoOrders(cluster.replicas())) {
+            put(writer, PAYMENTS, orders.addressOf("old"));
+            orders.begin("old");
+            orders.awaitOrdersAt("old");
+            print("PUT %s = %s   a plain field of a @ConfigScoped bean", PAYMENTS, orders.addressOf("new"));
+            put(writer, PAYMENTS, orders.addressOf("new"));
+            orders.awaitOrdersAt("new");
+            print("%d orders were paid at the old service, then %d at the new one; %d failed", orders.paidAt("old"),
+                    orders.paidAt("new"), orders.failed());
+        }
+    }
+
+    private static void put(Replica writer, String name, String value) {
+        Reply reply = writer.put(name, value);
+        if (!reply.isSuccess()) {
+            throw new IllegalStateException("the write was answered with " + reply.status() + ": " + reply.body());
+        }
+    }
+
     private Replica killTheLeader() {
         Replica leader = cluster.awaitLeader(Cluster.START_TIMEOUT);
-        title("3  kill -9 " + leader.handle().pid() + ", the leader " + leader.id());
+        title("4  kill -9 " + leader.handle().pid() + ", the leader " + leader.id());
         Cluster.Takeover takeover = cluster.killAndWrite(leader, DISCOUNT, "25");
         print("the next write is acknowledged by %s %s after the kill", takeover.through().id(), millis(takeover.firstAck()));
         Replica next = cluster.awaitLeader(Cluster.START_TIMEOUT);
@@ -163,7 +187,7 @@ public final class Demo {
     }
 
     private void comeBack(Replica killed) {
-        title("4  " + killed.id() + " comes back, and catches up");
+        title("5  " + killed.id() + " comes back, and catches up");
         long start = System.nanoTime();
         killed.start();
         killed.awaitReady(Cluster.START_TIMEOUT);
@@ -172,7 +196,7 @@ public final class Demo {
     }
 
     private void health() {
-        title("5  Health of each");
+        title("6  Health of each");
         for (Replica replica : cluster.replicas()) {
             JsonNode health = replica.get("/q/health/ready").json();
             JsonNode data = health.path("checks").findParents("name").stream()
@@ -234,11 +258,8 @@ public final class Demo {
                     return Duration.ofNanos(System.nanoTime() - start);
                 }, watchers).orTimeout(10, TimeUnit.SECONDS));
             }
-            Reply reply = writer.put(DISCOUNT, Integer.toString(percent));
+            put(writer, DISCOUNT, Integer.toString(percent));
             Duration acknowledged = Duration.ofNanos(System.nanoTime() - start);
-            if (!reply.isSuccess()) {
-                throw new IllegalStateException("the write was answered with " + reply.status() + ": " + reply.body());
-            }
             var arrivals = new TreeMap<String, Duration>();
             readBy.forEach((id, arrival) -> arrivals.put(id, arrival.join()));
             return new Arrival(acknowledged, arrivals);

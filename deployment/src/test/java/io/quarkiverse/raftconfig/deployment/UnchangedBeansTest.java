@@ -1,0 +1,163 @@
+package io.quarkiverse.raftconfig.deployment;
+
+import io.quarkiverse.raftconfig.Changes;
+import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.live.LiveUpdates;
+import io.quarkiverse.raftconfig.schema.Effect;
+import io.quarkiverse.raftconfig.schema.OldValues;
+import io.quarkiverse.raftconfig.schema.PropertyUses;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
+
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import io.quarkus.test.QuarkusUnitTest;
+import io.smallrye.config.ConfigMapping;
+import io.smallrye.config.WithDefault;
+
+import java.util.logging.LogRecord;
+
+/** With the setting {@code live}, beans and mappings follow changes though nothing in their code asks for that. */
+class UnchangedBeansTest {
+    @RegisterExtension
+    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
+            .overrideConfigKey("quarkus.raft-config.live", "beans,mappings")
+            .setLogRecordPredicate(it -> it.getLoggerName().contains("LiveBeansProcessor"))
+            .assertLogRecords(UnchangedBeansTest::namesTheBeanThatStays);
+
+    @Inject
+    ConfigStore store;
+    @Inject
+    LiveUpdates updates;
+    @Inject
+    PropertyUses uses;
+    @Inject
+    OldValues oldValues;
+    @Inject
+    Greeter greeter;
+    @Inject
+    Counter counter;
+    @Inject
+    Promise promise;
+    @Inject
+    Delivery delivery;
+    @Inject
+    Unfinished unfinished;
+
+    private static void namesTheBeanThatStays(List<LogRecord> records) {
+        assertThat(records).singleElement().extracting(it -> it.getParameters()[0]).asString()
+                .isEqualTo(Counter.class.getName() + ": its field count may have state");
+    }
+
+    @Test
+    void aBeanWithoutStateFollowsAndOneWithStateKeepsIt() {
+        assertThat(counter.next()).isEqualTo("hi 1");
+
+        write(Changes.none().put("greeting", "hello").put("counted", "hello"));
+
+        assertThat(greeter.greet()).isEqualTo("HELLO");
+        assertThat(counter.next()).isEqualTo("hi 2");
+        assertThat(uses.effect("greeting")).isEqualTo(Effect.LIVE);
+        assertThat(uses.effect("counted")).isEqualTo(Effect.RESTART);
+        assertThat(oldValues.find(name -> true)).containsOnlyKeys("counted");
+    }
+
+    @Test
+    void aMappingFollowsWhereverItIsInjected() {
+        write(Changes.none().put("delivery.days", "5").put("delivery.carriers[0]", "post"));
+
+        assertThat(delivery.days()).isEqualTo(5);
+        assertThat(delivery.carriers()).contains(List.of("post"));
+        assertThat(promise.text()).isEqualTo("within 5 days");
+        assertThat(uses.effect("delivery.days")).isEqualTo(Effect.LIVE);
+        assertThat(oldValues.find(name -> name.startsWith("delivery"))).isEmpty();
+    }
+
+    /** Without the setting, the application would have started too. */
+    @Test
+    void aBeanThatCannotBeCreatedFailsItsCallsAndNotTheStart() {
+        assertThatThrownBy(unfinished::key).hasMessage("no key");
+
+        write(Changes.none().put("unfinished.key", "k"));
+
+        assertThat(unfinished.key()).isEqualTo("k");
+    }
+
+    private void write(Changes changes) {
+        store.apply(changes);
+        updates.catchUp().join();
+    }
+
+    @ApplicationScoped
+    public static class Greeter {
+        private final String loud;
+
+        Greeter(@ConfigProperty(name = "greeting", defaultValue = "hi") String greeting) {
+            loud = greeting.toUpperCase(Locale.ROOT);
+        }
+
+        String greet() {
+            return loud;
+        }
+    }
+
+    @ApplicationScoped
+    public static class Counter {
+        @ConfigProperty(name = "counted", defaultValue = "hi")
+        String word;
+        private int count;
+
+        String next() {
+            return word + " " + ++count;
+        }
+    }
+
+    @ConfigMapping(prefix = "delivery")
+    public interface Delivery {
+        /** At most. */
+        @WithDefault("3")
+        int days();
+
+        /** To choose from. */
+        Optional<List<String>> carriers();
+    }
+
+    @Singleton
+    public static class Promise {
+        private final String text;
+
+        Promise(Delivery delivery) {
+            text = "within " + delivery.days() + " days";
+        }
+
+        String text() {
+            return text;
+        }
+    }
+
+    @ApplicationScoped
+    public static class Unfinished {
+        private final String key;
+
+        Unfinished(@ConfigProperty(name = "unfinished.key") Optional<String> key) {
+            this.key = key.orElseThrow(() -> new IllegalStateException("no key"));
+        }
+
+        String key() {
+            return key;
+        }
+    }
+}
