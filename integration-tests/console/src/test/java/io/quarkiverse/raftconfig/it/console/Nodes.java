@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,6 +21,7 @@ import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
+import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.it.cluster.Reply;
 
@@ -94,6 +96,17 @@ final class Nodes implements AutoCloseable {
             node.set(variable, value);
         }
         restart();
+    }
+
+    /** Starts an instance that follows {@code member}, which has {@code followers.port}. The caller closes it. */
+    Replica startFollower(String id, Replica member, int port) {
+        String secret = "quarkus.raft-config.peer.secret";
+        Replica follower = new Replica(id, Ports.free(1).get(0), Path.of(System.getProperty("console.directory"), id),
+                Path.of(System.getProperty("console.app")), Cluster.SMALL_JVM,
+                Map.of("quarkus.raft-config.follow", "127.0.0.1:" + port, secret, member.setting(secret)));
+        follower.unset("quarkus.raft-config.data-dir");
+        follower.start();
+        return follower;
     }
 
     /** Sets a property, as another user. */

@@ -9,7 +9,7 @@ import { Part } from './part.js';
 import { afterPause, changeList, person, problem, reason, time, value, whyField } from './parts.js';
 import { STORE } from './properties-model.js';
 import { t } from './texts.js';
-import { applied, ownName, readUses, sourceName, usedOn } from './uses.js';
+import { applied, ownName, place, readUses, sourceName, usedOn } from './uses.js';
 import { hasHidden } from './visible.js';
 
 const CHECK_MILLIS = 250;
@@ -295,14 +295,6 @@ export class PropertyView extends Part {
                       )}
                   </ol>`;
     }
-}
-
-/**
- * @param {string} declaredBy such as `com.acme.Terms#<init>(discount)`
- * @returns {string} such as `Terms(discount)`
- */
-function place(declaredBy) {
-    return declaredBy.replace(/^.*\.(?=[^.]+#)/, '').replace('#<init>', '');
 }
 
 /** @param {import('./properties-model.js').Property} property */

@@ -99,8 +99,10 @@ export const texts = {
         keepMine: 'Keep mine',
         'effect.live': 'The application uses a change at once.',
         'effect.restart': 'The application uses a change after a restart.',
-        restartPending: '{old} of {all} instances use the old value until they restart.',
-        'use.old': 'Until a restart, the old value is still in {places}.',
+        restartPending: {
+            one: '{n} of {all} instances uses the old value until it restarts.',
+            other: '{n} of {all} instances use the old value until they restart.',
+        },
         didYouMean: 'The application does not read this name. Did you mean {name}?',
         unchecked: 'Not checked, because there was no answer: {applications}.',
 
@@ -161,6 +163,7 @@ export const texts = {
         usedOn: 'In use',
         'use.used': 'uses this value',
         'use.stored': 'uses the stored value',
+        'use.old': 'keeps the old value in {places} until it restarts',
         'use.overridden': 'uses another value:',
         'use.protected': 'does not use it, because the name is protected',
         'use.tried': 'tries another value now, which is not stored',
@@ -464,8 +467,10 @@ export const texts = {
         keepMine: 'Meinen behalten',
         'effect.live': 'Die Anwendung verwendet eine Änderung sofort.',
         'effect.restart': 'Die Anwendung verwendet eine Änderung nach einem Neustart.',
-        restartPending: '{old} von {all} Instanzen verwenden bis zu ihrem Neustart den alten Wert.',
-        'use.old': 'Bis zu einem Neustart steht der alte Wert noch in {places}.',
+        restartPending: {
+            one: '{n} von {all} Instanzen verwendet bis zu ihrem Neustart den alten Wert.',
+            other: '{n} von {all} Instanzen verwenden bis zu ihrem Neustart den alten Wert.',
+        },
         didYouMean: 'Die Anwendung liest diesen Namen nicht. Meinst du {name}?',
         unchecked: 'Nicht geprüft, weil keine Antwort kam: {applications}.',
 
@@ -526,6 +531,7 @@ export const texts = {
         usedOn: 'Verwendung',
         'use.used': 'verwendet diesen Wert',
         'use.stored': 'verwendet den gespeicherten Wert',
+        'use.old': 'behält bis zum Neustart den alten Wert in {places}',
         'use.overridden': 'verwendet einen anderen Wert:',
         'use.protected': 'verwendet ihn nicht, weil der Name geschützt ist',
         'use.tried': 'probiert gerade einen anderen Wert aus, der nicht gespeichert ist',

@@ -98,7 +98,7 @@ function pending(uses) {
     const known = uses.flatMap((use) => use.old ?? []);
     const old = known.reduce((sum, it) => sum + Math.min(1, it.places.length) + it.followers, 0);
     const all = known.reduce((sum, it) => sum + it.instances, 0);
-    return old === 0 ? nothing : html`<p class="note">${t('restartPending', { old, all })}</p>`;
+    return old === 0 ? nothing : html`<p class="pending">${t('restartPending', { n: old, all })}</p>`;
 }
 
 /** @param {any} property as a node sees it */
@@ -202,6 +202,14 @@ export function sourceName(source) {
 }
 
 /**
+ * @param {string} declaredBy such as `com.acme.Terms#<init>(discount)`
+ * @returns {string} such as `Terms(discount)`
+ */
+export function place(declaredBy) {
+    return declaredBy.replace(/^.*\.(?=[^.]+#)/, '').replace('#<init>', '');
+}
+
+/**
  * What each node does with a stored property.
  *
  * @param {string} name
@@ -215,6 +223,13 @@ export function usedOn(name, uses, properties, isEdited) {
         : html`<h3>${t('usedOn')}</h3>
               <ul class="uses">
                   ${uses.map((use) => {
+                      if (use.old?.places.length) {
+                          const places = use.old.places.map(place).join(', ');
+                          return html`<li class="old">
+                              <b>${use.node}</b>
+                              ${t('use.old', { places })}
+                          </li>`;
+                      }
                       const kind = use.failed ? 'unknown' : use.storedAs === name ? 'used' : 'overridden';
                       const text = kind === 'used' && isEdited ? 'use.stored' : `use.${kind}`;
                       return html`<li class=${kind}>
@@ -222,7 +237,6 @@ export function usedOn(name, uses, properties, isEdited) {
                           ${kind === 'overridden' && !use.protected && !use.tried
                               ? html`${t('use.overridden')} ${used(use, properties)}`
                               : t(use.protected ? 'use.protected' : use.tried ? 'use.tried' : text)}
-                          ${use.old?.places.length ? t('use.old', { places: use.old.places.join(', ') }) : nothing}
                       </li>`;
                   })}
               </ul>`;

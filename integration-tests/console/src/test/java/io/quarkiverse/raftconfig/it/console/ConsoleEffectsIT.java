@@ -1,0 +1,101 @@
+package io.quarkiverse.raftconfig.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import java.util.List;
+
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+
+import io.quarkiverse.raftconfig.it.cluster.Cluster;
+import io.quarkiverse.raftconfig.it.cluster.Ports;
+import io.quarkiverse.raftconfig.it.cluster.Replica;
+
+/** The page says if a value does not reach the application: not before a restart, or not under this name. */
+class ConsoleEffectsIT {
+    private static final String THANKS = "receipt.thanks";
+    private static final String HOST = "QUARKUS_RAFT_CONFIG_FOLLOWERS_HOST";
+    private static final String PORT = "QUARKUS_RAFT_CONFIG_FOLLOWERS_PORT";
+    /** The page asks the nodes again after some seconds. */
+    private static final double ANSWER_MILLIS_MAX = 60_000;
+
+    @RegisterExtension
+    static final Console CONSOLE = new Console();
+
+    @Test
+    void countsTheInstancesThatUseTheOldValue() {
+        // given three members, one of which has two followers
+        Nodes nodes = CONSOLE.nodes();
+        Replica member = nodes.others().get(0);
+        int port = Ports.free(1).get(0);
+        member.set(HOST, "127.0.0.1");
+        nodes.deploy(member, PORT, String.valueOf(port));
+        try (Replica busy = nodes.startFollower("busy", member, port);
+                Replica idle = nodes.startFollower("idle", member, port)) {
+            List.of(busy, idle).forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
+
+            // and two members and one follower that have read the value into a field
+            for (Replica instance : List.of(nodes.others().get(0), nodes.others().get(1), busy)) {
+                Assertions.assertThat(instance.get("/receipt").body()).isEqualTo("Thank you");
+            }
+
+            // when a user changes it
+            Visitor alice = CONSOLE.visitor("alice");
+            alice.select(THANKS);
+            alice.value().fill("Come again");
+            alice.button("Save").click();
+            alice.sees("Saved as revision");
+
+            // then she sees how many instances keep the old value, and where
+            awaitNote(alice, "3 of 5 instances use the old value until they restart.");
+            assertThat(alice.page().getByText("keeps the old value in Receipt(thanks) until it restarts")).hasCount(2);
+            assertThat(alice.page().getByText("uses this value")).hasCount(1);
+
+            // and each restart makes it one less
+            busy.stop();
+            busy.start();
+            nodes.deploy(nodes.others().get(1), PORT, null);
+            awaitNote(alice, "1 of 5 instances uses the old value until it restarts.");
+            nodes.deploy(member, PORT, String.valueOf(port));
+            assertThat(note(alice)).hasCount(0, new LocatorAssertions.HasCountOptions().setTimeout(ANSWER_MILLIS_MAX));
+        } finally {
+            member.unset(HOST);
+            nodes.deploy(member, PORT, null);
+            nodes.request(nodes.any(), "DELETE", "properties/" + THANKS, null);
+        }
+    }
+
+    @Test
+    void suggestsTheNameThatTheApplicationReads() {
+        // when a user mistypes the name of a new property
+        Visitor alice = CONSOLE.visitor("alice");
+        draft(alice, "shop.discount-precent");
+
+        // then she sees the right one before she saves
+        alice.sees("Did you mean shop.discount-percent?");
+
+        // but not if no name is close
+        draft(alice, "shop.opening-hours");
+        alice.sees("Is it spelled correctly?");
+        alice.doesNotSee("Did you mean");
+    }
+
+    private static void draft(Visitor visitor, String name) {
+        visitor.button("New property").click();
+        visitor.page().getByLabel("Name").fill(name);
+        visitor.button("Next").click();
+        visitor.page().waitForResponse("**/transactions?*", () -> visitor.value().fill("10"));
+    }
+
+    private static Locator note(Visitor visitor) {
+        return visitor.page().locator(".applied .pending");
+    }
+
+    private static void awaitNote(Visitor visitor, String text) {
+        assertThat(note(visitor)).hasText(text, new LocatorAssertions.HasTextOptions().setTimeout(ANSWER_MILLIS_MAX));
+    }
+}
