@@ -72,10 +72,19 @@ class MonitoringIT {
                         return !results(port, "query", Map.of("query", query), "data.result").isEmpty();
                     });
                 }
+                int alerts = (int) Files.readAllLines(FILES.resolve("alerts.yaml")).stream()
+                        .filter(it -> it.contains("- alert: ")).count();
                 await().atMost(PATIENCE).untilAsserted(() -> assertThat(results(port, "rules", Map.of(), HEALTH_OF_ALERTS))
-                        .hasSize(11).containsOnly("ok"));
+                        .hasSize(alerts).containsOnly("ok"));
                 assertThat(firing(port)).isEmpty();
             }
+
+            // when a value needs a restart, then an alert fires for each node, until the value is removed again
+            Api.write(replicas.get(0), "seller.name", "Mugs");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(firing(port)).hasSize(3).containsOnly("RaftConfigRestartPending"));
+            Api.at(replicas.get(0)).delete(Api.property("seller.name")).then().statusCode(200);
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(firing(port)).isEmpty());
 
             // when one node fails, and then another
             replicas.get(2).kill();
