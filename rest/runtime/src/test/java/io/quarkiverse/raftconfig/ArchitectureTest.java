@@ -103,7 +103,8 @@ class ArchitectureTest {
         arrows.put(".live", List.of(ROOT, ours("source"), ours("state"), ours("trial"), SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                 MUTINY, "io.quarkus.arc..", "jakarta.."));
         arrows.put(".platform",
-                List.of(ROOT, ours("schema"), ours("source"), ours("live"), SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
+                List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("live"), MUTINY, "io.quarkus.cache",
+                        SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                         "org.eclipse.microprofile.rest.client..", "io.quarkus.arc", "jakarta..", "io.quarkus.scheduler..",
                         "com.cronutils..",
                         "io.quarkus.smallrye.faulttolerance..", "io.smallrye.faulttolerance..", "io.quarkus.agroal..",

@@ -94,6 +94,12 @@ public final class Name {
         return key.indexOf('.') < 0 || key.startsWith("\"") ? key : '"' + key + '"';
     }
 
+    /** The ways to write {@code key} as one segment: without quotes, if it has no dot, and with them. */
+    public static List<String> formsOf(String key) {
+        String quoted = '"' + key + '"';
+        return key.indexOf('.') < 0 ? List.of(key, quoted) : List.of(quoted);
+    }
+
     /**
      * Whether {@code prefix} covers {@code name}. Compares the texts, as sorted tables do. A prefix ends where a segment does:
      *

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * rejected, and if an old log or snapshot has one, the application does not see it. The same holds for names to which settings
  * of the application's security refer. They are found while the application starts.
  * <p>
- * Log levels are the exception: administrators may write them.
+ * There are two exceptions: administrators may write log levels, and {@link LiveNames} are only protected on request. A rule
+ * for one name of such a setting holds for all of them.
  * <p>
  * What a setting needs, the names need to which it refers: otherwise {@code payments.limit=${bank.limit}} would be a way around
  * the approval of {@code payments.limit}.
@@ -48,9 +49,11 @@ public final class NameRules {
             SecuritySettings.REST_CLIENTS.stream()).toList());
 
     /** With {@link #PROTECTED} and {@link #SECRET}. */
-    public static final NameRules DEFAULTS = new NameRules(PROTECTED, SECRET);
+    public static final NameRules DEFAULTS = new NameRules(null, SECRET);
 
     private final List<Glob> protectedNames;
+    /** Those of {@link #protectedNames} that the operator has listed: all, or none. */
+    private final List<Glob> protectedOnRequest;
     private final List<Glob> opened;
     private final Predicate<String> secretNames;
     private volatile ListedNames triedFirst;
@@ -62,6 +65,8 @@ public final class NameRules {
     private volatile Predicate<String> plainTypes = name -> false;
     /** Whether the application declares a name as a secret. */
     private volatile Predicate<String> secretTypes = name -> false;
+    /** Null if the application has none. */
+    private volatile @Nullable LiveNames live;
     /** By bare name, the setting that refers to it. */
     private final Map<String, String> references = new ConcurrentHashMap<>();
 
@@ -74,30 +79,32 @@ public final class NameRules {
     }
 
     /** Without names that must be tried or approved. */
-    public NameRules(List<String> protectedNames, Predicate<String> secretNames) {
+    public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames) {
         this(protectedNames, secretNames, List.of(), List.of());
     }
 
     /**
      * @param protectedNames globs; one with {@code !} in front permits names that other globs protect. If all have it, they
      *        permit names of {@link #PROTECTED}. The names of this extension can't be permitted, and those of the application's
-     *        security only one by one, without {@code *}
+     *        security only one by one, without {@code *}. Null for the default
      * @param secretNames decides by the name as it was written
      * @param triedFirst globs, as in {@link ListedNames}
      * @param approved the same
      */
-    public NameRules(List<String> protectedNames, Predicate<String> secretNames, List<String> triedFirst,
+    public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames, List<String> triedFirst,
             List<String> approved) {
         List<String> closing = new ArrayList<>();
         List<String> opening = new ArrayList<>();
-        for (String glob : protectedNames) {
+        for (String glob : protectedNames == null ? List.<String> of() : protectedNames) {
             if (glob.startsWith("!")) {
                 opening.add(glob.substring(1));
             } else {
                 closing.add(glob);
             }
         }
-        this.protectedNames = globs(closing.isEmpty() && !opening.isEmpty() ? PROTECTED : closing);
+        this.protectedOnRequest = globs(closing);
+        this.protectedNames = protectedNames == null || (closing.isEmpty() && !opening.isEmpty()) ? globs(PROTECTED)
+                : protectedOnRequest;
         this.opened = globs(opening);
         this.secretNames = secretNames;
         this.triedFirst = new ListedNames(triedFirst);
@@ -114,17 +121,72 @@ public final class NameRules {
      */
     public boolean isForAdministrators(String name) {
         return LogLevel.category(name) != null ? isGuarded(name)
-                : logging.include(name) && !isGuarded(name) && !isPermitted(Name.of(name).bare());
+                : isListed(logging, name) && !isGuarded(name) && !isPermitted(Name.of(name).bare());
     }
 
     private boolean isGuarded(String name) {
         String bare = Name.of(name).bare();
         if (matches(OWN, bare)) {
             return true;
+        }
+        List<List<String>> reached = reachedBy(name);
+        // The name of a REST client or of a header may look like a setting of security. Then it counts as one.
+        if (!reached.isEmpty() && reached.stream().flatMap(List::stream)
+                .noneMatch(it -> SecuritySettings.include(Name.of(it).withoutProfile()))) {
+            return referringSetting(name) != null
+                    || (!isPermitted(bare) && reached.stream().anyMatch(this::isProtectedOnRequest));
         } else if (matches(SECURITY, bare)) {
             return !isPermitted(bare);
         }
         return (matches(protectedNames, bare) && !matches(opened, bare)) || referringSetting(name) != null;
+    }
+
+    /**
+     * A glob protects the whole setting, unless one of the names that it matches is permitted. So
+     * {@code quarkus.*,!quarkus.rest-client.bank.*} permits the client, though its other names begin with {@code quarkus.} too.
+     */
+    private boolean isProtectedOnRequest(List<String> namesOfSetting) {
+        List<String> bare = namesOfSetting.stream().map(it -> Name.of(it).bare()).toList();
+        return bare.stream().noneMatch(this::isPermitted)
+                && protectedOnRequest.stream().map(glob -> bare.stream().filter(glob::matches).toList())
+                        .anyMatch(matched -> !matched.isEmpty() && matched.stream().noneMatch(it -> matches(opened, it)));
+    }
+
+    /** From now on, these names are only protected on request. */
+    public void open(LiveNames names) {
+        live = names;
+    }
+
+    /** For each setting of {@link LiveNames} whose value {@code name} can change, its names. */
+    private List<List<String>> reachedBy(String name) {
+        LiveNames its = live;
+        return its == null ? List.of() : its.settingsOf(name).stream().flatMap(it -> it.reachedBy(name)).distinct().toList();
+    }
+
+    /** All names of the setting of {@link LiveNames} that is called {@code name}; empty if there is none. */
+    public List<String> namesOfSetting(String name) {
+        return reachedBy(name).stream().filter(it -> it.contains(name)).flatMap(List::stream).toList();
+    }
+
+    private boolean isListed(ListedNames listed, String name) {
+        return listed.include(name) || (live != null && !listed.listed().isEmpty()
+                && reachedBy(name).stream().flatMap(List::stream).anyMatch(listed::include));
+    }
+
+    /**
+     * Whether a right for some names extends to {@code name}: a right for one name of a setting is one for all of them.
+     *
+     * @param covers true for the names for which the right was given
+     */
+    public boolean isCovered(String name, Predicate<String> covers) {
+        LiveNames its = live;
+        if (covers.test(name)) {
+            return true;
+        }
+        List<LiveNames.Setting> settings = its == null ? List.of() : its.settingsOf(name);
+        // Two REST clients may share a name.
+        return !settings.isEmpty()
+                && settings.stream().allMatch(it -> it.names().contains(name) && it.names().stream().anyMatch(covers));
     }
 
     /** From now on, {@code names} are protected, unless they are permitted one by one: {@code setting} refers to them. */
@@ -150,7 +212,7 @@ public final class NameRules {
      */
     public synchronized void restrictReferences(String setting, Collection<String> names, boolean canBeTried) {
         ListedNames listed = approved;
-        if (listed != null && listed.include(setting)) {
+        if (listed != null && isListed(listed, setting)) {
             approved = listed.with(names);
         }
         if (canBeTried && isTriedFirst(setting)) {
@@ -161,11 +223,21 @@ public final class NameRules {
         }
     }
 
-    /** The security setting that refers to {@code name}, or to the list of which it is an element; null if none does. */
+    /**
+     * The security setting that refers to {@code name}, to another name of the same setting, or to the list of which it is an
+     * element; null if none does.
+     */
     public @Nullable String referringSetting(String name) {
         if (references.isEmpty()) {
             return null;
         }
+        String setting = referringToName(name);
+        return setting != null || live == null || isPermitted(Name.of(name).bare()) ? setting
+                : reachedBy(name).stream().flatMap(List::stream).map(this::referringToName).filter(Objects::nonNull).findFirst()
+                        .orElse(null);
+    }
+
+    private @Nullable String referringToName(String name) {
         String bare = Name.of(name).bare();
         String setting = references.get(bare);
         for (String list : Name.of(bare).beforeBrackets()) {
@@ -190,19 +262,21 @@ public final class NameRules {
 
     /** As {@link #isSecret}, for a build that does not declare {@code name} as a secret. */
     public boolean isSecretByName(String name) {
-        return matches(OWN_SECRETS, Name.of(name).bare()) || (secretNames.test(name) && LogLevel.category(name) == null
-                && (secretNames != SECRET || !plainTypes.test(name)));
+        String bare = Name.of(name).bare();
+        return matches(OWN_SECRETS, bare) || ClientHeader.hasCredentials(bare)
+                || (secretNames.test(name) && LogLevel.category(name) == null
+                        && (secretNames != SECRET || !plainTypes.test(name)));
     }
 
     /** Whether a new value of {@code name} must be tried before it is written. */
     public boolean isTriedFirst(String name) {
-        return triedFirst.include(name);
+        return isListed(triedFirst, name);
     }
 
     /** Whether a second person must approve a change of {@code name}. */
     public boolean needsApproval(String name) {
         ListedNames its = approved;
-        return its != null && its.include(name);
+        return its != null && isListed(its, name);
     }
 
     /** Whether a second person must approve the changes of some names. */
@@ -221,7 +295,7 @@ public final class NameRules {
      */
     public List<Predicate<String>> secretRules() {
         return secretNames == SECRET ? List.of(this::isSecret, this::isSecretByName, SECRET, anyOf(FORMER_SECRETS))
-                : List.of(this::isSecret, this::isSecretByName);
+                : List.of(this::isSecret, this::isSecretByName, secretNames);
     }
 
     /** @param declared true for names that the application declares as a number, duration or boolean: they are no secrets */

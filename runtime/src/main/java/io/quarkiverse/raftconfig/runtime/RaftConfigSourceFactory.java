@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
+import io.quarkiverse.raftconfig.schema.DeclaredSettings;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.settings.SettingsReader;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
@@ -59,6 +60,9 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         Schema schema = Schema.of(Thread.currentThread().getContextClassLoader());
         node.nameRules().showTypes(schema::isNumberOrSwitch);
         node.nameRules().hideTypes(name -> schema.isSecret(InternalNames.propertyOf(name)));
+        if (schema.declaresSettings()) {
+            node.nameRules().open(new DeclaredSettings(schema));
+        }
         ConfigRecipe recipe = ConfigRecipe.of(builder);
         node.isConfiguredWith(recipe, reads);
         RaftConfigSource source = node.source(schema, notMapped(context, schema).and(name -> !recipe.ignores(name)),

@@ -34,6 +34,7 @@ import io.quarkiverse.raftconfig.ports.NodeListener;
 import io.quarkiverse.raftconfig.ports.NodeStatus;
 import io.quarkiverse.raftconfig.ports.WorkTimes;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkiverse.raftconfig.schema.ImaginedConfig;
 import io.quarkiverse.raftconfig.schema.NextStart;
@@ -301,7 +302,10 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
     }
 
     Shadows shadows(SmallRyeConfig config) {
-        return new Shadows(config, Objects.requireNonNull(source));
+        return new Shadows(config, Objects.requireNonNull(source),
+                // Fault Tolerance is not live, and prefers its names in a fixed order.
+                name -> Objects.requireNonNull(schema).effect(name) == Effect.LIVE ? nameRules().namesOfSetting(name)
+                        : List.of());
     }
 
     NextStart nextStart(Schema schema, DeclaredValues values, ConfigValidator validator) {

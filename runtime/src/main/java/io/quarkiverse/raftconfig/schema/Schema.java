@@ -44,6 +44,7 @@ public final class Schema {
     private final List<Wild> wild = new ArrayList<>();
     private final boolean declaresMaps;
     private final boolean declaresSecrets;
+    private final boolean declaresSettings;
 
     private record Wild(NamePattern pattern, Declaration declaration) {
     }
@@ -55,13 +56,16 @@ public final class Schema {
         this.declarations = List.copyOf(declarations);
         this.declaresMaps = declarations.stream().anyMatch(Schema::isMap);
         this.declaresSecrets = declarations.stream().anyMatch(it -> it.has(Trait.SECRET));
+        boolean hasSettings = false;
         for (Declaration declaration : declarations) {
+            hasSettings |= declaration.has(Trait.SETTING);
             if (NamePattern.isWild(declaration.name())) {
                 wild.add(new Wild(NamePattern.of(declaration), declaration));
             } else {
                 byName.computeIfAbsent(declaration.name(), it -> new ArrayList<>()).add(declaration);
             }
         }
+        this.declaresSettings = hasSettings;
     }
 
     /** The schema that the build has added to the application; empty if there is none. */
@@ -202,6 +206,17 @@ public final class Schema {
         return declaresSecrets && declarationsOf(name).stream().anyMatch(it -> it.has(Trait.SECRET));
     }
 
+    /** Whether there are {@link DeclaredSettings}. */
+    public boolean declaresSettings() {
+        return declaresSettings;
+    }
+
+    /** Whether lists for people leave out {@code name}, because they have another name of the same setting. */
+    public boolean isOtherName(String name) {
+        List<Declaration> found = declaresSettings ? declarationsOf(name) : List.of();
+        return !found.isEmpty() && found.stream().allMatch(it -> it.has(Trait.OTHER_NAME));
+    }
+
     private static boolean isMap(Declaration declaration) {
         return declaration.type().is(Map.class) && !declaration.has(Trait.ONE_TEXT);
     }
@@ -210,7 +225,7 @@ public final class Schema {
     public Effect effect(String name) {
         List<Declaration> found = declarationsOf(name);
         if (found.isEmpty()) {
-            // Properties of the platform are not in the schema. It reads them once, but log levels are applied at once.
+            // Most properties of the platform are not in the schema. It reads them once, but log levels are applied at once.
             return LogLevel.category(name) != null ? Effect.LIVE
                     : Name.of(name).withoutProfile().startsWith("quarkus.") ? Effect.RESTART : Effect.UNUSED;
         }

@@ -13,5 +13,11 @@ public enum Trait {
     /** Of a live mapping or class that is also injected where it keeps its values. */
     ALSO_KEPT,
     /** Read at each lookup of a bean. Whether the application keeps that bean is not known. */
-    LOOKED_UP
+    LOOKED_UP,
+    /** Of a setting of another extension that can be stored. All declarations at one place are names of one setting. */
+    SETTING,
+    /** Of a {@link #SETTING}: a name that only counts if the setting has no value of its own. */
+    DEFAULT,
+    /** Of a {@link #SETTING}: lists for people show another of its names. */
+    OTHER_NAME
 }

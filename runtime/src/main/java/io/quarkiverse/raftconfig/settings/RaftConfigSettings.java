@@ -318,6 +318,8 @@ public interface RaftConfigSettings {
          * `quarkus.security.users.embedded.roles.sam=${sam.roles}`. Administrators may write log levels,
          * `quarkus.log.level` and `quarkus.log.category."com.acme".level`, and names to which settings of logging refer:
          * `LOG_LEVEL` in `quarkus.log.level=${LOG_LEVEL:INFO}`. `!LOG_LEVEL` permits it to everyone who may write it.
+         * The default does not protect the settings that `quarkus.raft-config.live` lets you store. A list of your own does, if
+         * it has one of their names, or `quarkus.*`.
          */
         @WithName("protected")
         @ConfigDocDefault("quarkus.*, mp.*, smallrye.*, java.*, javax.*, jakarta.*, jdk.*, sun.*, io.netty.*, vertx.*, "
@@ -328,7 +330,7 @@ public interface RaftConfigSettings {
          * Names of secrets, as globs like those of `names.protected`. The HTTP API accepts their values and never returns them.
          * By default, the words of a name decide, whatever separates them: `api-key`, `api_key`, `apiKey` and `OPENAI_API_KEY`
          * are secret, `token-bucket.capacity` and `password.min-length` are not. Properties that the application declares as a
-         * number, duration or boolean are not secret either.
+         * number, duration or boolean are not secret either. Headers of REST clients with credentials are always secret.
          */
         @WithName("secret")
         @ConfigDocDefault("names with words such as password, pwd, secret, token, credentials, private, api key or access key")

@@ -54,7 +54,7 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
 
     public NameRules nameRules() {
         RaftConfigSettings.Names names = mapping.names();
-        return new NameRules(names.protectedNames().orElse(NameRules.PROTECTED),
+        return new NameRules(names.protectedNames().orElse(null),
                 names.secretNames().map(NameRules::matching).orElse(NameRules.SECRET), names.triedNames().orElse(List.of()),
                 names.approvedNames().orElse(List.of()));
     }

@@ -41,7 +41,7 @@ public final class RaftConfigSource implements ConfigSource {
     /** The least reads of a state before an index of it is created. */
     private static final int INDEX_READS_MIN = 100;
 
-    static final String NAME = "raft-config";
+    public static final String NAME = "raft-config";
 
     private static final SeenState NOTHING = ClearState.EMPTY.seen();
 

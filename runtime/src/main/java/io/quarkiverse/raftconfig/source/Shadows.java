@@ -1,8 +1,10 @@
 package io.quarkiverse.raftconfig.source;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +24,19 @@ public final class Shadows {
     private final SmallRyeConfig config;
     private final RaftConfigSource source;
     private final LogLevels levels;
+    private final Function<String, List<String>> namesOfSetting;
 
     /**
      * @param config of the application
      * @param source is one of its sources
      */
     public Shadows(SmallRyeConfig config, RaftConfigSource source) {
+        this(config, source, name -> List.of());
+    }
+
+    /** @param namesOfSetting for a name of a setting that has several, those among which the highest ordinal wins */
+    public Shadows(SmallRyeConfig config, RaftConfigSource source, Function<String, List<String>> namesOfSetting) {
+        this.namesOfSetting = namesOfSetting;
         this.config = config;
         this.source = source;
         this.levels = new LogLevels(config, source);
@@ -99,7 +108,10 @@ public final class Shadows {
             return new Winner(laterForm, RaftConfigSource.NAME, source.getOrdinal());
         }
         Winner winner = winner(plainName);
-        return winner.is(replicatedName) ? winnerOfForms(plainName, winner) : winner;
+        return !winner.is(replicatedName) ? winner
+                : namesOfSetting.apply(plainName).stream().map(this::winner)
+                        .filter(it -> it.source != null && it.ordinal > winner.ordinal)
+                        .max(Comparator.comparingInt(Winner::ordinal)).orElseGet(() -> winnerOfForms(plainName, winner));
     }
 
     /** As SmallRye Config chooses: the elements of a list win unless the whole has a higher ordinal. */

@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.node.feed.FollowersWrites;
@@ -137,11 +138,12 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
         // A plan counts as the property that it changes.
         String name = Plans.nameOf(stored);
         String shown = PropertyName.printable(InternalNames.propertyOf(stored));
-        if (prefixes.stream().noneMatch(prefix -> Name.isBelow(prefix, name))) {
+        NameRules names = writer.get().allowed().names();
+        if (!names.isCovered(name, it -> prefixes.stream().anyMatch(prefix -> Name.isBelow(prefix, it)))) {
             throw refused("followers may not write " + shown + ". Allowed prefixes: "
                     + (prefixes.isEmpty() ? "none" : String.join(", ", prefixes))
                     + " (quarkus.raft-config.followers.write of the members)");
-        } else if (writer.get().allowed().names().isForAdministrators(name)) {
+        } else if (names.isForAdministrators(name)) {
             throw refused("followers can't change log levels, or properties to which settings of logging refer, such as "
                     + shown + ". Change it through a member");
         }

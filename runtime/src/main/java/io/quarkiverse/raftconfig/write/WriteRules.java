@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.name.ClientHeader;
+import io.quarkiverse.raftconfig.name.LiveNames;
 import io.quarkiverse.raftconfig.name.LogLevel;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.name.PropertyName;
@@ -30,6 +32,9 @@ public record WriteRules(WriteLimits limits, ValueRules values, Encryption encry
     /** The most violations that are reported for earlier values. */
     private static final int VIOLATIONS_MAX = 20;
     private static final String NOT_UNICODE = "must be Unicode text, but contains half of a surrogate pair";
+
+    private static final String NOT_LIVE = ". With quarkus.raft-config.live in the build, some settings of the REST clients, "
+            + "pools, caches and guarded methods of this application can be written: GET /schema lists them";
 
     public NameRules names() {
         return encryption.names();
@@ -90,6 +95,7 @@ public record WriteRules(WriteLimits limits, ValueRules values, Encryption encry
         if (value != null) {
             addIfAny(violations, change.name(), PropertyValue.problem(value));
             addIfAny(violations, change.name(), LogLevel.problem(change.name(), value));
+            addIfAny(violations, change.name(), ClientHeader.problem(change.name(), value));
         }
         if (value != null && violations.size() == before) {
             ofApplication.apply(change.name(), value).forEach(it -> addIfAny(violations, change.name(), it));
@@ -123,7 +129,8 @@ public record WriteRules(WriteLimits limits, ValueRules values, Encryption encry
                 return "needs quotes around the category: " + PropertyName.printable(logLevel);
             }
             return "is protected: a replicated value must not change the platform or the security of the application. "
-                    + "quarkus.raft-config.names.protected lists the protected names, and can permit single ones";
+                    + "quarkus.raft-config.names.protected lists the protected names, and can permit single ones"
+                    + (LiveNames.couldInclude(change.name()) ? NOT_LIVE : "");
         }
         return problem;
     }

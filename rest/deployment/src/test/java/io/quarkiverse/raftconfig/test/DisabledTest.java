@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.test;
 
-import io.quarkiverse.raftconfig.ConfigScoped;
-
 import static io.restassured.RestAssured.when;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.empty;
@@ -19,6 +17,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;

@@ -58,10 +58,10 @@ final class OtherValues {
                 .filter(it -> it.startsWith(prefix) && Name.of(it).profile() == null && isKnown(it));
         return Stream.of(declared, configured, schema.partsBelow(prefix)).flatMap(it -> it)
                 .filter(it -> it.startsWith(prefix) && (after == null || it.compareTo(after) > 0) && !names.isProtected(it))
-                .collect(Collectors.toCollection(TreeSet::new));
+                .filter(it -> !schema.isOtherName(it)).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The schema has no properties of Quarkus, but log levels can be changed. */
+    /** Log levels can be changed, though the schema does not have them. */
     private boolean isKnown(String name) {
         return !schema.declarationsOf(name).isEmpty() || LogLevel.category(name) != null;
     }

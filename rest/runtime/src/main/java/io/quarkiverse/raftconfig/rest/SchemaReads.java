@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.MappingRoot;
 import io.quarkiverse.raftconfig.schema.Schema;
+import io.quarkiverse.raftconfig.schema.Trait;
 import io.smallrye.mutiny.Uni;
 
 /** Lists what this build of the application declares: which values are allowed, and which class declares them. */
@@ -58,6 +59,9 @@ final class SchemaReads {
                 .put("effect", declaration.effect().toString())
                 .put("declaredBy", declaration.declaredBy())
                 .put("secret", names.isSecret(declaration.name()));
+        if (declaration.has(Trait.OTHER_NAME)) {
+            view.put("otherName", true);
+        }
         declaration.constraints().forEach(view.putArray("constraints")::add);
         List<String> few = values.values(declaration);
         if (!few.isEmpty()) {

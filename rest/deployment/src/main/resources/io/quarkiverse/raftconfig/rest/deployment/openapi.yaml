@@ -2192,6 +2192,7 @@ components:
             The class and its member, such as `com.acme.Shop#discount`; or `configuration#` and the name of a property whose value
             refers to this one, as in `${name}`.
         secret: {type: boolean, description: Whether the property is a secret.}
+        otherName: {type: boolean, description: 'Only present if true: it is one of several names of a setting, and not the usual one.'}
         constraints: {type: array, description: 'Constraints of Bean Validation, such as `@Max(value=100)`.', items: {type: string}}
         values: {type: array, description: All allowed values; only for an enum or a boolean., items: {type: string}}
     RaftConfigEffectiveList:

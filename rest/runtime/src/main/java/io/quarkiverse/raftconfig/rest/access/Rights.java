@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.name.NameRules;
 
 /**
  * Decides what a caller may do, by property name; {@link Caller} rejects the rest. Names are compared as they are
@@ -35,29 +35,29 @@ public final class Rights {
     }
 
     public static final Rights ALL = ofAdmin(true);
-    static final Rights NONE = new Rights(false, List.of(), List.of(), name -> false, false);
+    static final Rights NONE = new Rights(false, List.of(), List.of(), NameRules.DEFAULTS, false);
 
     private final boolean admin;
     private final SortedSet<String> readable;
     private final SortedSet<String> writable;
-    private final Predicate<String> forAdmins;
+    private final NameRules names;
     private final boolean approves;
 
     static Rights ofAdmin(boolean approves) {
-        return new Rights(true, List.of(""), List.of(""), name -> false, approves);
+        return new Rights(true, List.of(""), List.of(""), NameRules.DEFAULTS, approves);
     }
 
     /**
      * @param readable prefixes; the empty one stands for all names
-     * @param forAdmins true for names that only admins may write, whatever the prefixes are
+     * @param names know what only admins may write, whatever the prefixes are, and which names are one setting
      * @param approves whether the caller may approve changes that others propose, and that the caller may write
      */
-    Rights(boolean admin, Collection<String> readable, Collection<String> writable, Predicate<String> forAdmins,
+    Rights(boolean admin, Collection<String> readable, Collection<String> writable, NameRules names,
             boolean approves) {
         this.admin = admin;
         this.readable = new TreeSet<>(readable);
         this.writable = new TreeSet<>(writable);
-        this.forAdmins = forAdmins;
+        this.names = names;
         this.approves = approves;
     }
 
@@ -75,12 +75,12 @@ public final class Rights {
     }
 
     public boolean cover(Right right, String name) {
-        return prefixes(right).stream().anyMatch(prefix -> Name.isBelow(prefix, name));
+        return names.isCovered(name, it -> prefixes(right).stream().anyMatch(prefix -> Name.isBelow(prefix, it)));
     }
 
     /** Whether the property is only for admins, and the caller is none. */
     public boolean needAdminFor(String name) {
-        return !admin && forAdmins.test(name);
+        return !admin && names.isForAdministrators(name);
     }
 
     /** Whether the caller has this right for all names that begin with {@code start}, which may end within a segment. */

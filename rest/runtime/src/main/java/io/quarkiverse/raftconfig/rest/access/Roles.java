@@ -8,6 +8,8 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.name.NameRules;
+
 /**
  * Which roles have which rights. They are checked for each request, so that a caller who loses a role loses its rights.
  *
@@ -16,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param admins of everything
  * @param readersBelow by prefix
  * @param writersBelow by prefix
- * @param forAdmins true for names that only admins may write
+ * @param names know what only admins may write, and which names are one setting
  * @param approvers of the changes that they may write; null for everyone
  */
 public record Roles(List<String> readers, List<String> writers, List<String> admins,
-        Map<String, List<String>> readersBelow, Map<String, List<String>> writersBelow, Predicate<String> forAdmins,
+        Map<String, List<String>> readersBelow, Map<String, List<String>> writersBelow, NameRules names,
         @Nullable List<String> approvers) {
 
     /** Stands for every authenticated caller, as in the rest of Quarkus. */
@@ -36,7 +38,7 @@ public record Roles(List<String> readers, List<String> writers, List<String> adm
         List<String> writable = any.test(writers) ? List.of("") : prefixes(writersBelow, any);
         List<String> readable = new ArrayList<>(any.test(readers) ? List.of("") : prefixes(readersBelow, any));
         readable.addAll(writable);
-        return new Rights(false, readable, writable, forAdmins, approves);
+        return new Rights(false, readable, writable, names, approves);
     }
 
     private static List<String> prefixes(Map<String, List<String>> below, Predicate<Collection<String>> any) {

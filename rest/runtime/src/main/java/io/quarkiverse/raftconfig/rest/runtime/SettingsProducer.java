@@ -30,7 +30,7 @@ public class SettingsProducer {
     Roles roles() {
         Rights rights = RaftConfigHolder.rights();
         return new Roles(rights.read(), rights.write(), rights.admin(), byPrefix(rights, Rights.Prefix::read),
-                byPrefix(rights, Rights.Prefix::write), RaftConfigHolder.nameRules()::isForAdministrators,
+                byPrefix(rights, Rights.Prefix::write), RaftConfigHolder.nameRules(),
                 rights.approve().orElse(null));
     }
 

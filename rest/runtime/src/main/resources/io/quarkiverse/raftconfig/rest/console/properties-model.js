@@ -52,6 +52,7 @@ import { byName, indexed, profiled } from './names.js';
  * @property {string} effect
  * @property {string} declaredBy
  * @property {boolean} secret
+ * @property {boolean} [otherName] lists show another name of the same setting, unless this one is stored
  * @property {string[]} constraints
  */
 
@@ -214,7 +215,8 @@ export class Properties {
 
     #combined() {
         if (!this.#all) {
-            const known = [this.#stored, this.declared, this.planned, this.dropped, this.proposed];
+            const listed = new Map([...this.declared].filter(([, places]) => places.some((it) => !it.otherName)));
+            const known = [this.#stored, listed, this.planned, this.dropped, this.proposed];
             const names = new Set(known.flatMap((it) => [...it.keys()]));
             const plain = Map.groupBy(names, (name) => profiled(name)[1]);
             const list = byName([...plain].map(([name, its]) => this.#shown(name, its)));

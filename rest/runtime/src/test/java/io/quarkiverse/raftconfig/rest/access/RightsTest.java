@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 class RightsTest {
     private static final Roles ROLES = new Roles(List.of("reader"), List.of("writer"), List.of("admin"),
             Map.of("shop", List.of("**"), "stock.", List.of("buyer")), Map.of("pricing.", List.of("sales")),
-            NameRules.DEFAULTS::isForAdministrators, null);
+            NameRules.DEFAULTS, null);
 
     @Test
     void aPrefixEndsWhereASegmentDoes() {
