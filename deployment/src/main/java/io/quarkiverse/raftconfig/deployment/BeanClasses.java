@@ -122,7 +122,8 @@ final class BeanClasses {
         List<ClassInfo> classes = JandexTypes.withSuperclasses(type, all).toList();
         return Stream.of(Stream.ofNullable(state.of(type)), classes.stream().flatMap(BeanClasses::callbacks),
                 supertypes(type).skip(1).map(it -> it.name().withoutPackagePrefix())
-                        .filter(it -> CALLED_ONCE.stream().anyMatch(it::endsWith)).map(it -> "it implements " + it + ", which is called once"),
+                        .filter(it -> CALLED_ONCE.stream().anyMatch(it::endsWith))
+                        .map(it -> "it implements " + it + ", which is called once"),
                 index.getKnownDirectSubclasses(type.name()).stream().map(it -> it.name() + " would inherit its scope"),
                 hasProxy ? Stream.<String> empty() : Stream.ofNullable(whyItCanHaveNoProxy(type, classes)))
                 .flatMap(it -> it).findFirst().orElse(null);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jboss.jandex.AnnotationInstance;
@@ -33,6 +34,9 @@ final class ExpressionDeclarations {
     private static final String MESSAGE = "message";
     /** Its annotations may have {@code {name}} instead. */
     private static final String SCHEDULER = "io.quarkus.scheduler.";
+    /** The attributes of {@code @Scheduled} that can follow changes. */
+    private static final Set<String> SCHEDULES = Set.of("cron", "every");
+
     /** A call of the REST client fails if their value is empty, unless they have {@code required = false}. */
     private static final Set<String> READ_AT_EACH_CALL = Set.of(
             "org.eclipse.microprofile.rest.client.annotation.ClientHeaderParam",
@@ -47,11 +51,12 @@ final class ExpressionDeclarations {
     private ExpressionDeclarations() {
     }
 
-    static List<Declaration> ofAnnotations(IndexView index) {
+    /** @param jobsFollow whether scheduled methods follow changes of their schedules */
+    static List<Declaration> ofAnnotations(IndexView index, boolean jobsFollow) {
         List<Declaration> declarations = new ArrayList<>();
         for (ClassInfo type : index.getKnownClasses()) {
             for (AnnotationInstance annotation : type.annotations()) {
-                withRepeated(annotation).forEach(it -> declarations.addAll(of(it, type, member(annotation))));
+                withRepeated(annotation).forEach(it -> declarations.addAll(of(it, type, member(annotation), jobsFollow)));
             }
         }
         return declarations;
@@ -65,7 +70,7 @@ final class ExpressionDeclarations {
         return isContainer ? Stream.of(annotation.value().asNestedArray()) : Stream.of(annotation);
     }
 
-    private static List<Declaration> of(AnnotationInstance annotation, ClassInfo type, String member) {
+    private static List<Declaration> of(AnnotationInstance annotation, ClassInfo type, String member, boolean jobsFollow) {
         String kind = annotation.name().toString();
         if (LOOKUPS.contains(kind)) {
             return List.of(new Declaration(annotation.value("name").asString(), TEXT, true, false, type.name().toString(),
@@ -75,11 +80,16 @@ final class ExpressionDeclarations {
         boolean live = READ_AT_EACH_CALL.contains(kind);
         AnnotationValue required = annotation.value("required");
         boolean optional = !live || (required != null && !required.asBoolean());
-        return annotation.values().stream().filter(it -> !it.name().equals(MESSAGE)).flatMap(ExpressionDeclarations::texts)
-                .flatMap(text -> names(braces && isInBraces(text) ? "$" + text.strip() : text).stream())
-                .map(name -> new Declaration(name, TEXT, optional, live, type.name().toString(), member, false, null,
-                        List.of()))
-                .toList();
+        List<Declaration> declarations = new ArrayList<>();
+        for (AnnotationValue attribute : annotation.values()) {
+            boolean follows = live || (jobsFollow && braces && SCHEDULES.contains(attribute.name()));
+            if (!attribute.name().equals(MESSAGE)) {
+                texts(attribute).flatMap(text -> names(braces && isInBraces(text) ? "$" + text.strip() : text).stream())
+                        .forEach(name -> declarations.add(new Declaration(name, TEXT, optional, follows, type.name().toString(),
+                                member, false, null, List.of())));
+            }
+        }
+        return declarations;
     }
 
     /**
@@ -88,11 +98,7 @@ final class ExpressionDeclarations {
      */
     static List<Declaration> ofConfiguration(Iterable<ConfigSource> sources, Predicate<String> isLive) {
         List<Declaration> declarations = new ArrayList<>();
-        for (ConfigSource source : sources) {
-            if (source instanceof SysPropConfigSource || source instanceof EnvConfigSource
-                    || source.getName().equals(BUILD_SYSTEM) || source.getOrdinal() < APPLICATION_ORDINAL_MIN) {
-                continue;
-            }
+        for (ConfigSource source : ofApplication(sources)) {
             for (String property : source.getPropertyNames()) {
                 String value = source.getValue(property);
                 for (String name : names(value == null ? "" : value)) {
@@ -102,6 +108,14 @@ final class ExpressionDeclarations {
             }
         }
         return declarations;
+    }
+
+    /** Without defaults, and without the sources of the machine that builds the application. */
+    static List<ConfigSource> ofApplication(Iterable<ConfigSource> sources) {
+        return StreamSupport.stream(sources.spliterator(), false)
+                .filter(it -> !(it instanceof SysPropConfigSource) && !(it instanceof EnvConfigSource)
+                        && !it.getName().equals(BUILD_SYSTEM) && it.getOrdinal() >= APPLICATION_ORDINAL_MIN)
+                .toList();
     }
 
     private static Stream<String> texts(AnnotationValue value) {

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.schema.ValueType;
  * them when it starts, as a part of its own configuration.
  */
 final class RestClientDeclarations {
-    private static final DotName REGISTERED = DotName
+    static final DotName REGISTERED = DotName
             .createSimple("org.eclipse.microprofile.rest.client.inject.RegisterRestClient");
     /** As in {@code RestClientsConfig} of Quarkus. Other settings are protected, or fixed by the build. */
     private static final Map<String, ValueType> SETTINGS = Map.of(

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.config.spi.ConfigSource;
 
 import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.MappingRoot;
@@ -16,6 +17,7 @@ import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.InjectionPointInfo;
+import io.quarkus.deployment.Capabilities;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
@@ -28,12 +30,13 @@ import io.quarkus.deployment.builditem.nativeimage.NativeImageResourceBuildItem;
 /** Adds the schema, which lists all properties that the application declares, to its resources. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class SchemaProcessor {
-    /** The properties of Quarkus: they are protected, or only Quarkus reads them. */
+    /** The properties of Quarkus: most are protected, or only Quarkus reads them. */
     private static final String PLATFORM = "quarkus.";
 
     @BuildStep
     void schema(ValidationPhaseBuildItem beans, List<ConfigMappingBuildItem> mappings,
-            List<ConfigPropertiesBuildItem> classes, CombinedIndexBuildItem index, RaftConfigBuildTimeConfig config,
+            List<ConfigPropertiesBuildItem> classes, CombinedIndexBuildItem index, List<SettingBuildItem> settings,
+            RaftConfigBuildTimeConfig config, Capabilities capabilities,
             BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
         ConstraintTexts constraints = new ConstraintTexts(index.getComputingIndex());
         List<Declaration> declarations = new ArrayList<>();
@@ -60,12 +63,18 @@ public final class SchemaProcessor {
             roots.add(new MappingRoot(it.getPrefix(), it.getConfigClass().getName(), true, List.of(it.getPrefix())));
             declarations.addAll(MappedDeclarations.ofClass(it.getConfigClass(), it.getPrefix(), constraints));
         }
-        declarations.addAll(RestClientDeclarations.in(index.getIndex()));
-        declarations.addAll(ExpressionDeclarations.ofAnnotations(index.getIndex()));
+        Iterable<ConfigSource> sources = ConfigProvider.getConfig().getConfigSources();
+        List<Declaration> ofSettings = SettingBuildItem.declarations(settings, sources);
+        declarations.addAll(ofSettings);
+        RestClientDeclarations.in(index.getIndex()).stream().filter(plain -> ofSettings.stream()
+                .noneMatch(it -> it.name().equals(plain.name()) && it.declaredIn().equals(plain.declaredIn())))
+                .forEach(declarations::add);
+        declarations.addAll(
+                ExpressionDeclarations.ofAnnotations(index.getIndex(), LiveJobsProcessor.follow(config, capabilities)));
         Set<String> live = declarations.stream().filter(Declaration::live).map(Declaration::name).collect(Collectors.toSet());
-        declarations
-                .addAll(ExpressionDeclarations.ofConfiguration(ConfigProvider.getConfig().getConfigSources(), live::contains));
-        declarations.removeIf(it -> it.name().startsWith(PLATFORM));
+        declarations.addAll(ExpressionDeclarations.ofConfiguration(sources, name -> live.contains(name)
+                || ofSettings.stream().anyMatch(it -> it.live() && SettingBuildItem.isElement(it.name(), name))));
+        declarations.removeIf(it -> it.name().startsWith(PLATFORM) && !it.has(Trait.SETTING));
         roots.removeIf(it -> (it.prefix() + ".").startsWith(PLATFORM));
         resources.produce(new GeneratedResourceBuildItem(SchemaText.RESOURCE,
                 SchemaText.write(roots, declarations).getBytes(StandardCharsets.UTF_8)));

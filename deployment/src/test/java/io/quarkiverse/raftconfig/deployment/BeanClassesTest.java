@@ -1,14 +1,11 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.awaitility.Durations.ONE_MINUTE;
-
-import java.time.Duration;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.Dependent;
@@ -18,18 +15,15 @@ import jakarta.inject.Inject;
 
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.junit.jupiter.api.Test;
-
-import io.quarkus.runtime.StartupEvent;
-
-import java.io.IOException;
-
 import org.jboss.jandex.Index;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 import io.quarkus.arc.Lock;
 import io.quarkus.deployment.index.IndexWrapper;
 import io.quarkus.deployment.index.PersistentClassIndex;
+import io.quarkus.runtime.StartupEvent;
 
 /** Which classes can be created anew without harm, and what the build says about the others. */
 @SuppressWarnings("unused")

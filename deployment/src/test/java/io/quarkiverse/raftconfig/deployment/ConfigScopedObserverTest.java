@@ -1,21 +1,16 @@
 package io.quarkiverse.raftconfig.deployment;
 
-import io.quarkiverse.raftconfig.ConfigScoped;
-
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.awaitility.Durations.ONE_MINUTE;
-
+import static org.assertj.core.api.Assertions.fail;
 
 import jakarta.enterprise.event.Observes;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.test.QuarkusUnitTest;
-
-import static org.assertj.core.api.Assertions.fail;
 
 /** Only the first instance would get the event. */
 class ConfigScopedObserverTest {

@@ -1,11 +1,7 @@
 package io.quarkiverse.raftconfig.deployment;
 
-import io.quarkiverse.raftconfig.ConfigScoped;
-
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.awaitility.Durations.ONE_MINUTE;
-
+import static org.assertj.core.api.Assertions.fail;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.inject.Inject;
@@ -13,9 +9,8 @@ import jakarta.inject.Inject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkus.test.QuarkusUnitTest;
-
-import static org.assertj.core.api.Assertions.fail;
 
 /** There is no old instance to keep, so the start fails, as with any bean that it needs. */
 class ConfigScopedStartTest {

@@ -1,17 +1,10 @@
 package io.quarkiverse.raftconfig.deployment;
 
-import io.quarkiverse.raftconfig.Changes;
-import io.quarkiverse.raftconfig.ConfigChanged;
-import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.ConfigStore;
-import io.quarkiverse.raftconfig.LiveValue;
-import io.quarkiverse.raftconfig.OnProperty;
-import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.live.LiveUpdates;
-import io.quarkiverse.raftconfig.schema.Effect;
-import io.quarkiverse.raftconfig.schema.PropertyUses;
-import io.quarkiverse.raftconfig.source.LiveValues;
-import io.smallrye.mutiny.Multi;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
+
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +17,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.awaitility.Durations.ONE_MINUTE;
-
-import java.time.Duration;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -46,10 +33,21 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.Changes;
+import io.quarkiverse.raftconfig.ConfigChanged;
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.OnProperty;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.live.LiveUpdates;
+import io.quarkiverse.raftconfig.schema.Effect;
+import io.quarkiverse.raftconfig.schema.PropertyUses;
+import io.quarkiverse.raftconfig.source.LiveValues;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
-
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.subscription.Cancellable;
 
 /** A bean of the scope is created anew when something changes that it has read during its creation, and only then. */

@@ -21,7 +21,7 @@ import io.smallrye.config.PropertiesConfigSource;
 class ExpressionDeclarationsTest {
     @Test
     void inItsAnnotations() throws IOException {
-        List<Declaration> declarations = ExpressionDeclarations.ofAnnotations(Index.of(Jobs.class));
+        List<Declaration> declarations = ExpressionDeclarations.ofAnnotations(Index.of(Jobs.class), false);
 
         assertThat(declarations).extracting(Declaration::name).containsExactlyInAnyOrder("job.every", "job.cron", "job.delay",
                 "job.standard", "job.path");

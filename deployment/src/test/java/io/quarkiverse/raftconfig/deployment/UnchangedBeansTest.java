@@ -1,20 +1,12 @@
 package io.quarkiverse.raftconfig.deployment;
 
-import io.quarkiverse.raftconfig.Changes;
-import io.quarkiverse.raftconfig.ConfigStore;
-import io.quarkiverse.raftconfig.live.LiveUpdates;
-import io.quarkiverse.raftconfig.schema.Effect;
-import io.quarkiverse.raftconfig.schema.OldValues;
-import io.quarkiverse.raftconfig.schema.PropertyUses;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import static org.awaitility.Durations.ONE_MINUTE;
-
+import java.util.logging.LogRecord;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,11 +16,15 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.Changes;
+import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.live.LiveUpdates;
+import io.quarkiverse.raftconfig.schema.Effect;
+import io.quarkiverse.raftconfig.schema.OldValues;
+import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
-
-import java.util.logging.LogRecord;
 
 /** With the setting {@code live}, beans and mappings follow changes though nothing in their code asks for that. */
 class UnchangedBeansTest {

@@ -10,10 +10,11 @@ import io.quarkus.agroal.runtime.DataSourcesJdbcRuntimeConfig;
 /** Gives the sizes and timeouts of each data source to Agroal, which validates them. No pool is created. */
 public class AgroalStart implements ExtensionStart {
 
+    static final String EXPECTED = "a max-size of at least 1, a min-size from 0 to the max-size, and no negative timeout";
+
     @Override
     public List<MappingRule<?>> rules() {
-        return List.of(new MappingRule<>(DataSourcesJdbcRuntimeConfig.class,
-                "a max-size of at least 1, a min-size from 0 to the max-size, and no negative timeout",
+        return List.of(new MappingRule<>(DataSourcesJdbcRuntimeConfig.class, EXPECTED,
                 all -> all.dataSources().values().forEach(it -> validate(it.jdbc()))));
     }
 

@@ -21,8 +21,10 @@ import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkiverse.raftconfig.live.Sources;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
+import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
+import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
@@ -45,10 +47,8 @@ public class LiveRestClients implements RestClientListener, ExtensionStart {
             return;
         }
         prefixesOfHeaders(type).forEach(sources.values()::dependOnNamesBelow);
-        // Quarkus reads the address for each new client, but accepts one with which each call fails.
-        requireAddress(type);
         Map<String, String> headers = headers(own(type));
-        builder.connectTimeout(millis(type, "connect-timeout"), TimeUnit.MILLISECONDS)
+        builder.baseUri(address(type)).connectTimeout(millis(type, "connect-timeout"), TimeUnit.MILLISECONDS)
                 .readTimeout(millis(type, "read-timeout"), TimeUnit.MILLISECONDS)
                 .property(HEADERS, headers.isEmpty() ? headers(ALL) : headers);
     }
@@ -57,7 +57,8 @@ public class LiveRestClients implements RestClientListener, ExtensionStart {
     public List<Step> steps() {
         return Arc.container().beanManager().getBeans(Object.class, RestClient.LITERAL).stream()
                 .flatMap(LiveRestClients::interfaces).flatMap(type -> Stream.of(
-                        step(type, "an address that begins with http://, https:// or stork://", () -> requireAddress(type)),
+                        step(type, "an address that begins with http://, https:// or stork://", () -> address(type)),
+                        step(type, "headers without line breaks", () -> Stream.of(own(type), ALL).forEach(it -> headers(it))),
                         step(type, "a timeout of 0 to " + Integer.MAX_VALUE + " milliseconds",
                                 () -> Stream.of("connect-timeout", "read-timeout").forEach(it -> millis(type, it)))))
                 .toList();
@@ -80,14 +81,24 @@ public class LiveRestClients implements RestClientListener, ExtensionStart {
         return ALL + '"' + type.getName() + "\".";
     }
 
-    private static void requireAddress(Class<?> type) {
-        URI address = URI.create(Stream.of("override-uri", "uri", "url")
+    /** Quarkus would also accept an address with which each call fails. */
+    private static URI address(Class<?> type) {
+        URI address = URI.create(Stream.of("override-uri", hasUrlInFront(type) ? "url" : "uri", "url")
                 .flatMap(it -> config().getOptionalValue(own(type) + it, String.class).stream()).findFirst()
                 .orElseGet(() -> type.getAnnotation(RegisterRestClient.class).baseUri()));
         if (address.getAuthority() == null || !SCHEMES.contains(String.valueOf(address.getScheme()).toLowerCase(Locale.ROOT))) {
             throw new IllegalArgumentException(
                     "The address of " + type.getName() + " must begin with http://, https:// or stork://");
         }
+        return address;
+    }
+
+    /** Quarkus prefers any {@code uri}, so a stored {@code url} might have no effect. If one is stored, the ordinals decide. */
+    private static boolean hasUrlInFront(Class<?> type) {
+        ConfigValue url = config().getConfigValue(own(type) + "url");
+        ConfigValue uri = config().getConfigValue(own(type) + "uri");
+        return url.getValue() != null && !url.getValue().isEmpty() && url.getSourceOrdinal() > uri.getSourceOrdinal()
+                && Stream.of(url, uri).anyMatch(it -> RaftConfigSource.NAME.equals(it.getSourceName()));
     }
 
     private static long millis(Class<?> type, String setting) {

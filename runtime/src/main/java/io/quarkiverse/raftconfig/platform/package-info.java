@@ -1,6 +1,6 @@
 /**
- * The parts of other extensions' starts that a write must not break. Each class uses the insides of one extension, and is only
- * a bean if the application has that extension.
+ * What concerns other extensions: the parts of their starts that a write must not break, and how they get new values while
+ * they run. Each class uses at most one extension, and is only loaded if the application has it.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.platform;

@@ -1,0 +1,75 @@
+package io.quarkiverse.raftconfig.deployment;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.eclipse.microprofile.config.ConfigProvider;
+
+import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.schema.ValueType;
+import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
+import io.quarkus.arc.processor.DotNames;
+import io.quarkus.deployment.Capabilities;
+import io.quarkus.deployment.Capability;
+import io.quarkus.deployment.annotations.BuildProducer;
+import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.annotations.BuildSteps;
+import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
+import io.quarkus.deployment.builditem.RunTimeConfigurationDefaultBuildItem;
+
+/** {@code quarkus.raft-config.live=caches}. Classes of that extension are only named: the application may not have them. */
+@BuildSteps(onlyIf = RaftConfigEnabled.class)
+public final class LiveCachesProcessor {
+
+    private static final String PREFIX = "quarkus.cache.caffeine.";
+    private static final String CENTURY = "36500d";
+    private static final List<Limit> LIMITS = List.of(new Limit("maximum-size", Long.class, Long.toString(Long.MAX_VALUE)),
+            new Limit("expire-after-write", Duration.class, CENTURY),
+            new Limit("expire-after-access", Duration.class, CENTURY));
+    /** The annotations through which a cache gets entries, and their attributes with its name. */
+    private static final Map<String, String> USES = Map.of("io.quarkus.cache.CacheResult", "cacheName",
+            "io.quarkus.cache.CacheName", "value");
+
+    /** @param never a value that no cache reaches */
+    private record Limit(String name, Class<?> type, String never) {
+    }
+
+    private static boolean follow(RaftConfigBuildTimeConfig config, Capabilities capabilities) {
+        return config.follows(RaftConfigBuildTimeConfig.Live.CACHES) && capabilities.isPresent(Capability.CACHE)
+                && ConfigProvider.getConfig().getOptionalValue("quarkus.cache.type", String.class).orElse("caffeine")
+                        .equals("caffeine");
+    }
+
+    /** Caffeine can only change a limit that a cache was created with. So each cache gets all of them. */
+    @BuildStep
+    void limits(RaftConfigBuildTimeConfig config, Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans,
+            BuildProducer<RunTimeConfigurationDefaultBuildItem> defaults) {
+        if (follow(config, capabilities)) {
+            beans.produce(AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.platform.LiveCaches")
+                    .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
+            LIMITS.forEach(it -> defaults.produce(new RunTimeConfigurationDefaultBuildItem(PREFIX + it.name, it.never)));
+        }
+    }
+
+    @BuildStep
+    List<SettingBuildItem> settings(RaftConfigBuildTimeConfig config, Capabilities capabilities, CombinedIndexBuildItem index) {
+        if (!follow(config, capabilities)) {
+            return List.of();
+        }
+        return USES.entrySet().stream()
+                .flatMap(use -> index.getIndex().getAnnotations(use.getKey()).stream()
+                        .map(it -> it.value(use.getValue()).asString()))
+                .distinct().flatMap(LiveCachesProcessor::settings).toList();
+    }
+
+    private static Stream<SettingBuildItem> settings(String cache) {
+        return LIMITS.stream()
+                .map(limit -> new SettingBuildItem("io.quarkus.cache.CaffeineCache", cache + "(" + limit.name + ")",
+                        ValueType.of(limit.type), true,
+                        Name.formsOf(cache).stream().map(it -> PREFIX + it + "." + limit.name).toList(),
+                        List.of(PREFIX + limit.name)));
+    }
+}

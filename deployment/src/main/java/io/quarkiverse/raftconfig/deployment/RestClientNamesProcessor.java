@@ -1,0 +1,81 @@
+package io.quarkiverse.raftconfig.deployment;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import org.jboss.jandex.AnnotationValue;
+import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.DotName;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.schema.ValueType;
+import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
+import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.annotations.BuildSteps;
+import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
+
+/**
+ * The names of the settings of REST clients that follow changes, as {@code AbstractRestClientConfigBuilder} of Quarkus has
+ * them.
+ */
+@BuildSteps(onlyIf = RaftConfigEnabled.class)
+public final class RestClientNamesProcessor {
+
+    private static final DotName QUALIFIER = DotName.createSimple("org.eclipse.microprofile.rest.client.inject.RestClient");
+    private static final String PREFIX = "quarkus.rest-client.";
+    private static final String MICROPROFILE = "/mp-rest/";
+
+    /** Only of clients that have got the scope: others have another one, or are not injected. */
+    @BuildStep
+    List<SettingBuildItem> settings(RaftConfigBuildTimeConfig config, ValidationPhaseBuildItem beans,
+            CombinedIndexBuildItem index) {
+        if (!config.follows(RaftConfigBuildTimeConfig.Live.REST_CLIENTS)) {
+            return List.of();
+        }
+        return beans.getContext().beans().classBeans().withScope(ConfigScoped.class).withQualifier(QUALIFIER).stream()
+                .flatMap(bean -> bean.getImplClazz().interfaceNames().stream()).distinct()
+                .map(index.getIndex()::getClassByName).filter(Objects::nonNull)
+                .filter(it -> it.hasDeclaredAnnotation(RestClientDeclarations.REGISTERED))
+                .flatMap(it -> Client.of(it).settings()).toList();
+    }
+
+    /** @param key its {@code configKey}, or else the name of its interface */
+    private record Client(String type, String simpleName, String key) {
+
+        static Client of(ClassInfo type) {
+            AnnotationValue key = type.declaredAnnotation(RestClientDeclarations.REGISTERED).value("configKey");
+            String name = type.name().toString();
+            return new Client(name, type.simpleName(), key == null || key.asString().isEmpty() ? name : key.asString());
+        }
+
+        Stream<SettingBuildItem> settings() {
+            // Quarkus looks for any setting after the name of the interface and /mp-rest/, not only for those of MicroProfile.
+            return Stream.of(
+                    setting("url", URI.class, List.of(), Stream.of(names("url", "url"), names("uri", "uri"),
+                            Stream.of(type + MICROPROFILE + "override-uri")).flatMap(it -> it)),
+                    setting("connect-timeout", Long.class, List.of(PREFIX + "connect-timeout"),
+                            names("connect-timeout", "connectTimeout")),
+                    setting("read-timeout", Long.class, List.of(PREFIX + "read-timeout"), names("read-timeout", "readTimeout")),
+                    setting("headers", String.class, List.of(PREFIX + "headers.*"),
+                            Stream.concat(ofQuarkus("headers.*"), Stream.of(type + MICROPROFILE + "headers.*"))));
+        }
+
+        private SettingBuildItem setting(String member, Class<?> value, List<String> defaults, Stream<String> names) {
+            return new SettingBuildItem(type, "@RegisterRestClient(" + member + ")", ValueType.of(value), true, names.toList(),
+                    defaults);
+        }
+
+        private Stream<String> names(String ofQuarkus, String ofMicroProfile) {
+            return Stream.concat(ofQuarkus(ofQuarkus), Stream.of(key, type).map(it -> it + MICROPROFILE + ofMicroProfile));
+        }
+
+        private Stream<String> ofQuarkus(String setting) {
+            return Stream.of(key, type, simpleName).flatMap(it -> Name.formsOf(it).stream())
+                    .map(it -> PREFIX + it + "." + setting);
+        }
+    }
+}

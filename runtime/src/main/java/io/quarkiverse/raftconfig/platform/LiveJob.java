@@ -1,0 +1,164 @@
+package io.quarkiverse.raftconfig.platform;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
+import io.quarkus.scheduler.Scheduled.SkipPredicate;
+import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.Scheduler;
+import io.quarkus.scheduler.Trigger;
+import io.smallrye.mutiny.Uni;
+
+/**
+ * One job whose schedule can change. It uses the API of the scheduler to replace the job under the same identity, and keeps
+ * what
+ * must outlast that: a pause, the runs in progress, and the rhythm. Thread-safe.
+ */
+final class LiveJob {
+
+    /** The scheduler looks for due jobs once a second, and ignores smaller units. */
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final long RETRY_MILLIS = 20;
+    /** A job that runs each second may always seem to be due. */
+    private static final int RETRIES_MAX = 100;
+
+    /** At most one of them; none if the job is off. */
+    record Times(@Nullable String cron, @Nullable Duration every) {
+        static final Times OFF = new Times(null, null);
+    }
+
+    /** The other attributes of the annotation, with the values of the start. */
+    record Fixed(String identity, Duration delay, String timeZone, String overdueGracePeriod, String executionMaxDelay,
+            ConcurrentExecution concurrency, @Nullable SkipPredicate skip) {
+    }
+
+    record Task(Method method, boolean blocks, boolean onVirtualThread) {
+    }
+
+    interface Method {
+        CompletionStage<Void> invoke(ScheduledExecution execution) throws Exception;
+    }
+
+    private final Scheduler scheduler;
+    private final ScheduledExecutorService timer;
+    private final Fixed fixed;
+    private final Task task;
+    private final Instant notBefore;
+    private final AtomicInteger running = new AtomicInteger();
+    private final Rhythm rhythm;
+    private Times wanted = Times.OFF;
+    /** Null before the first {@link #use}. */
+    private @Nullable Times used;
+    private boolean isPaused;
+
+    LiveJob(Scheduler scheduler, ScheduledExecutorService timer, Fixed fixed, Task task) {
+        this.scheduler = scheduler;
+        this.timer = timer;
+        this.fixed = fixed;
+        this.task = task;
+        this.notBefore = thisSecond().plus(fixed.delay);
+        this.rhythm = new Rhythm(notBefore);
+    }
+
+    /** Never blocks. If a run is due, the scheduler starts that first, so the change may take a moment longer. */
+    synchronized void use(Times times) {
+        wanted = times;
+        replace(RETRIES_MAX);
+    }
+
+    private synchronized void replace(int retries) {
+        if (wanted.equals(used)) {
+            return;
+        }
+        Trigger old = scheduler.getScheduledJob(fixed.identity);
+        if (old != null && used != null) {
+            isPaused = scheduler.isPaused(fixed.identity);
+            if (retries > 0 && !isPaused && scheduler.isRunning() && isDue(old)) {
+                var unused = timer.schedule(() -> replace(retries - 1), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                return;
+            }
+            scheduler.unscheduleJob(fixed.identity);
+            rhythm.ran(old.getPreviousFireTime());
+        }
+        schedule(wanted);
+        used = wanted;
+    }
+
+    /**
+     * A new cron trigger ignores the second in which it is created. So the old one must have started the run of that second.
+     */
+    private boolean isDue(Trigger trigger) {
+        // Before its first run, the trigger of an interval returns the time of the second.
+        Instant next = trigger.getPreviousFireTime() == null ? rhythm.next() : trigger.getNextFireTime();
+        return next != null && next.isBefore(Instant.now().plusMillis(RETRY_MILLIS));
+    }
+
+    private void schedule(Times times) {
+        Instant now = thisSecond();
+        Duration every = times.every;
+        String cron = times.cron;
+        rhythm.change(every == null || every.compareTo(TICK) > 0 ? every : TICK, now);
+        if (every == null && cron == null) {
+            return;
+        }
+        Scheduler.JobDefinition<?> job = scheduler.newJob(fixed.identity).setTimeZone(fixed.timeZone)
+                .setOverdueGracePeriod(fixed.overdueGracePeriod).setExecutionMaxDelay(fixed.executionMaxDelay)
+                .setConcurrentExecution(fixed.concurrency);
+        if (every != null) {
+            job.setInterval(every.toString());
+        } else {
+            job.setCron(cron);
+        }
+        Instant next = rhythm.next();
+        Duration delay = Duration.between(now, next == null ? notBefore : next);
+        // A job can only be paused when it is scheduled, and must not run in between.
+        Duration least = isPaused ? TICK.multipliedBy(2) : Duration.ZERO;
+        job.setDelayed((delay.compareTo(least) > 0 ? delay : least).toString());
+        SkipPredicate skip = used != null && fixed.concurrency == ConcurrentExecution.SKIP ? new Skip() : fixed.skip;
+        if (skip != null) {
+            job.setSkipPredicate(skip);
+        }
+        if (task.blocks) {
+            job.setTask(it -> invoke(it).toCompletableFuture().join(), task.onVirtualThread);
+        } else {
+            job.setAsyncTask(it -> Uni.createFrom().completionStage(() -> invoke(it)));
+        }
+        job.schedule();
+        if (isPaused) {
+            scheduler.pause(fixed.identity);
+        }
+    }
+
+    private CompletionStage<Void> invoke(ScheduledExecution execution) {
+        running.incrementAndGet();
+        CompletionStage<Void> result;
+        try {
+            result = task.method.invoke(execution);
+        } catch (Exception e) {
+            result = CompletableFuture.failedStage(e);
+        }
+        return result.whenComplete((nothing, failure) -> running.decrementAndGet());
+    }
+
+    private static Instant thisSecond() {
+        return Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** The scheduler only knows the runs that the present schedule has started. */
+    private final class Skip implements SkipPredicate {
+        @Override
+        public boolean test(ScheduledExecution execution) {
+            SkipPredicate own = fixed.skip;
+            return (own != null && own.test(execution)) || running.get() > 0;
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.quarkiverse.raftconfig.platform;
+
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.ScheduledExecutorService;
+
+import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.Alternative;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+
+import com.cronutils.model.CronType;
+
+import io.quarkiverse.raftconfig.live.LiveSetting;
+import io.quarkiverse.raftconfig.live.LiveSettings;
+import io.quarkus.arc.Arc;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.Scheduler;
+import io.quarkus.scheduler.common.runtime.CronParser;
+import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
+import io.quarkus.scheduler.common.runtime.ScheduledMethod;
+import io.quarkus.scheduler.common.runtime.SchedulerContext;
+import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
+
+/**
+ * The scheduler can't change a job that an annotation declares. So this keeps back the methods
+ * whose {@code cron} or {@code every} refers to a property, and makes a {@link LiveJob} of each of their schedules.
+ */
+public class LiveJobs implements LiveSettings {
+
+    private final SchedulerContext declared;
+    private final ScheduledExecutorService timer;
+
+    LiveJobs(BeanManager beans, ScheduledExecutorService timer) {
+        // An injection point would get the alternative.
+        Bean<?> ofScheduler = beans.getBeans(SchedulerContext.class).stream().filter(it -> !it.isAlternative()).findFirst()
+                .orElseThrow();
+        this.declared = (SchedulerContext) beans.getReference(ofScheduler, SchedulerContext.class,
+                beans.createCreationalContext(ofScheduler));
+        this.timer = timer;
+    }
+
+    /** Schedules the jobs too. As without this class, a wrong schedule makes the start fail. */
+    @Override
+    public List<LiveSetting<?>> all() {
+        List<ScheduledMethod> methods = declared.getScheduledMethods().stream().filter(this::follows).toList();
+        // Not injected: the scheduler needs this bean to be created.
+        Scheduler scheduler = Arc.container().instance(Scheduler.class).get();
+        if (methods.isEmpty() || !scheduler.isStarted()) {
+            return List.of();
+        }
+        List<LiveSetting<?>> settings = new ArrayList<>();
+        for (ScheduledMethod method : methods) {
+            int number = 0;
+            for (Scheduled schedule : method.getSchedules()) {
+                LiveJob.Fixed fixed = fixed(++number + "_" + method.getMethodDescription(), schedule);
+                LiveJob job = new LiveJob(scheduler, timer, fixed, task(method));
+                job.use(times(schedule));
+                settings.add(new LiveSetting<>("the job " + fixed.identity(), () -> times(schedule), job::use));
+            }
+        }
+        return settings;
+    }
+
+    /** A method is kept back as a whole, so that its jobs have the same numbers in their identities. */
+    private boolean follows(ScheduledMethod method) {
+        return method.getSchedules().stream().allMatch(it -> declared.matchesImplementation(it, Scheduled.SIMPLE))
+                && method.getSchedules().stream()
+                        .anyMatch(it -> SchedulerUtils.isConfigValue(it.cron().isEmpty() ? it.every() : it.cron()));
+    }
+
+    private LiveJob.Times times(Scheduled schedule) {
+        try {
+            if (schedule.cron().isEmpty()) {
+                OptionalLong every = SchedulerUtils.parseEveryAsMillis(schedule);
+                return every.isEmpty() ? LiveJob.Times.OFF : new LiveJob.Times(null, Duration.ofMillis(every.getAsLong()));
+            }
+            String cron = SchedulerUtils.lookUpPropertyValue(schedule.cron());
+            if (SchedulerUtils.isOff(cron)) {
+                return LiveJob.Times.OFF;
+            }
+            new CronParser(declared.getCronType()).parse(cron);
+            return new LiveJob.Times(cron, null);
+        } catch (RuntimeException e) {
+            // Its message may contain the value.
+            throw new IllegalArgumentException("@Scheduled with " + (schedule.cron().isEmpty()
+                    ? "every = \"" + schedule.every() + "\" needs a duration such as 10s"
+                    : "cron = \"" + schedule.cron() + "\" needs an expression in the syntax " + declared.getCronType())
+                    + ", or off");
+        }
+    }
+
+    private static LiveJob.Fixed fixed(String defaultIdentity, Scheduled schedule) {
+        String identity = SchedulerUtils.lookUpPropertyValue(schedule.identity());
+        long delayMillis = schedule.delay() > 0 ? schedule.delayUnit().toMillis(schedule.delay())
+                : schedule.delayed().isEmpty() ? 0 : SchedulerUtils.parseDelayedAsMillis(schedule);
+        ZoneId zone = schedule.cron().isEmpty() ? null : SchedulerUtils.parseCronTimeZone(schedule);
+        return new LiveJob.Fixed(identity.isEmpty() ? defaultIdentity : identity, Duration.ofMillis(delayMillis),
+                zone == null ? Scheduled.DEFAULT_TIMEZONE : zone.getId(),
+                SchedulerUtils.lookUpPropertyValue(schedule.overdueGracePeriod()),
+                SchedulerUtils.lookUpPropertyValue(schedule.executionMaxDelay()), schedule.concurrentExecution(),
+                schedule.skipExecutionIf() == Scheduled.Never.class ? null
+                        : SchedulerUtils.instantiateBeanOrClass(schedule.skipExecutionIf()));
+    }
+
+    private LiveJob.Task task(ScheduledMethod method) {
+        ScheduledInvoker invoker = declared.createInvoker(method.getInvokerClassName());
+        return new LiveJob.Task(invoker::invoke, invoker.isBlocking(), invoker.isRunningOnVirtualThread());
+    }
+
+    /** What the scheduler gets in place of its own list of methods. */
+    @Alternative
+    @Priority(1)
+    public static class OtherMethods implements SchedulerContext {
+        private final LiveJobs jobs;
+        private final SchedulerContext declared;
+
+        OtherMethods(LiveJobs jobs) {
+            this.jobs = jobs;
+            this.declared = jobs.declared;
+        }
+
+        /** The scheduler creates its jobs from these. */
+        @Override
+        public List<ScheduledMethod> getScheduledMethods(String implementation) {
+            return declared.getScheduledMethods(implementation).stream().filter(it -> !jobs.follows(it)).toList();
+        }
+
+        @Override
+        public boolean forceSchedulerStart() {
+            return declared.forceSchedulerStart() || declared.getScheduledMethods().stream().anyMatch(jobs::follows);
+        }
+
+        /** All, for the checks of writes and for the Dev UI. */
+        @Override
+        public List<ScheduledMethod> getScheduledMethods() {
+            return declared.getScheduledMethods();
+        }
+
+        @Override
+        public CronType getCronType() {
+            return declared.getCronType();
+        }
+
+        @Override
+        public boolean matchesImplementation(Scheduled scheduled, String implementation) {
+            return declared.matchesImplementation(scheduled, implementation);
+        }
+
+        @Override
+        public String autoImplementation() {
+            return declared.autoImplementation();
+        }
+    }
+}

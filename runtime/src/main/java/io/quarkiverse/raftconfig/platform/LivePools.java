@@ -1,0 +1,77 @@
+package io.quarkiverse.raftconfig.platform;
+
+import java.time.Duration;
+import java.util.List;
+
+import jakarta.enterprise.inject.Any;
+
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.AgroalConnectionPoolConfiguration;
+import io.quarkiverse.raftconfig.live.LiveSetting;
+import io.quarkiverse.raftconfig.live.LiveSettings;
+import io.quarkiverse.raftconfig.schema.ExtensionStart;
+import io.quarkus.agroal.DataSource;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.InjectableBean;
+import io.quarkus.arc.InstanceHandle;
+
+/** Gives new sizes and timeouts to the running pools, through the API of Agroal. {@link AgroalStart} checks the values. */
+public class LivePools implements LiveSettings, ExtensionStart {
+
+    private static final String PREFIX = "quarkus.datasource.";
+    private static final String MIN_SIZE = "jdbc.min-size";
+    private static final String MAX_SIZE = "jdbc.max-size";
+    private static final String TIMEOUT = "jdbc.acquisition-timeout";
+
+    private record Limits(int min, int max, Duration acquisition) {
+    }
+
+    private record Pool(String owner, MapElement settings, InstanceHandle<AgroalDataSource> bean) {
+
+        static Pool of(InstanceHandle<AgroalDataSource> bean) {
+            return bean.getBean().getQualifiers().stream().filter(DataSource.class::isInstance)
+                    .map(it -> ((DataSource) it).value()).findFirst()
+                    .map(name -> new Pool("the pool of the data source " + name, MapElement.of(PREFIX, name), bean))
+                    .orElseGet(() -> new Pool("the pool of the default data source", new MapElement(List.of(PREFIX)), bean));
+        }
+
+        /** Quarkus has defaults for the sizes. Without a timeout, Agroal waits forever. */
+        Limits read() {
+            Limits limits = new Limits(settings.value(MIN_SIZE, Integer.class).orElseThrow(),
+                    settings.value(MAX_SIZE, Integer.class).orElseThrow(),
+                    settings.value(TIMEOUT, Duration.class).orElse(Duration.ZERO));
+            // Two writes at the same moment, or a rollback, can get past the check.
+            if (limits.max < 1 || limits.min < 0 || limits.min > limits.max || limits.acquisition.isNegative()) {
+                throw new IllegalArgumentException("it needs " + AgroalStart.EXPECTED);
+            }
+            return limits;
+        }
+
+        /** The minimum is never above the maximum, not even for a moment. */
+        void use(Limits limits) {
+            AgroalConnectionPoolConfiguration pool = bean.get().getConfiguration().connectionPoolConfiguration();
+            pool.setMinSize(Math.min(limits.min, pool.minSize()));
+            pool.setMaxSize(limits.max);
+            pool.setMinSize(limits.min);
+            pool.setAcquisitionTimeout(limits.acquisition);
+        }
+    }
+
+    /** Only those that Quarkus creates from its settings. */
+    private static List<Pool> pools() {
+        return Arc.container().listAll(AgroalDataSource.class, Any.Literal.INSTANCE).stream()
+                .filter(it -> it.getBean().getKind() == InjectableBean.Kind.SYNTHETIC).map(Pool::of).toList();
+    }
+
+    @Override
+    public List<LiveSetting<?>> all() {
+        return pools().stream().filter(it -> it.bean.getBean().isActive())
+                .<LiveSetting<?>> map(it -> new LiveSetting<>(it.owner, it::read, it::use)).toList();
+    }
+
+    @Override
+    public List<Step> steps() {
+        return pools().stream().filter(it -> it.settings.prefixes().size() > 1)
+                .map(it -> it.settings.oneForm(it.owner, List.of(MIN_SIZE, MAX_SIZE, TIMEOUT))).toList();
+    }
+}

@@ -1,0 +1,77 @@
+package io.quarkiverse.raftconfig.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.stream.LongStream;
+
+import org.junit.jupiter.api.Test;
+
+/** When a job runs next after its interval has changed. All times are in seconds. */
+class RhythmTest {
+
+    @Test
+    void theFirstRunIsAtTheStartOrAfterItsDelayWhateverChanges() {
+        Rhythm rhythm = started(100, 60);
+
+        assertThat(change(rhythm, 5, 20)).isEqualTo(100);
+        // also if the scheduler is late
+        assertThat(change(rhythm, 3600, 101)).isEqualTo(100);
+    }
+
+    @Test
+    void theNewIntervalCountsFromTheLastRun() {
+        assertThat(change(ranAt(0, 60), 600, 10)).isEqualTo(600);
+        assertThat(change(ranAt(0, 60), 30, 10)).isEqualTo(30);
+    }
+
+    @Test
+    void aShorterIntervalDoesNotStartTheJobOnAllInstancesAtOnce() {
+        // given three instances whose hourly runs are 20 seconds apart, when the interval becomes a minute
+        LongStream next = LongStream.of(0, 20, 40).map(last -> change(ranAt(last, 3600), 60, 1810));
+
+        assertThat(next).containsExactly(1860L, 1820L, 1840L);
+    }
+
+    @Test
+    void aRunThatBothIntervalsWantIsNotSkipped() {
+        assertThat(change(ranAt(0, 60), 50, 55)).isEqualTo(60);
+    }
+
+    @Test
+    void changesInARowDoNotPutOffARun() {
+        Rhythm rhythm = ranAt(0, 10);
+
+        assertThat(LongStream.range(1, 10).map(now -> change(rhythm, 10 + now % 2, now))).allMatch(it -> it <= 11);
+    }
+
+    @Test
+    void aJobThatWasOffContinuesInTheRhythmOfItsLastRunOrOfTheStart() {
+        Rhythm hadRun = ranAt(7, 60);
+        hadRun.change(null, Instant.ofEpochSecond(10));
+        Rhythm neverRan = new Rhythm(Instant.ofEpochSecond(3));
+        neverRan.change(null, Instant.ofEpochSecond(3));
+
+        assertThat(hadRun.next()).isNull();
+        assertThat(change(hadRun, 60, 1000)).isEqualTo(1027);
+        assertThat(change(neverRan, 60, 1000)).isEqualTo(1023);
+    }
+
+    private static Rhythm started(long first, long interval) {
+        Rhythm rhythm = new Rhythm(Instant.ofEpochSecond(first));
+        rhythm.change(Duration.ofSeconds(interval), Instant.EPOCH);
+        return rhythm;
+    }
+
+    private static Rhythm ranAt(long last, long interval) {
+        Rhythm rhythm = started(0, interval);
+        rhythm.ran(Instant.ofEpochSecond(last));
+        return rhythm;
+    }
+
+    private static long change(Rhythm rhythm, long interval, long now) {
+        rhythm.change(Duration.ofSeconds(interval), Instant.ofEpochSecond(now));
+        return rhythm.next().getEpochSecond();
+    }
+}
