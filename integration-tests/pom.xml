@@ -16,6 +16,7 @@
         <module>app</module>
         <module>secured</module>
         <module>starts</module>
+        <module>live</module>
         <module>cluster</module>
         <module>benchmarks</module>
         <module>console</module>

@@ -1,0 +1,31 @@
+package io.quarkiverse.raftconfig.it.live;
+
+import io.quarkus.cache.CacheResult;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.microprofile.faulttolerance.Retry;
+import org.eclipse.microprofile.faulttolerance.Timeout;
+
+/** Each result says how many were computed so far. */
+@ApplicationScoped
+public class Quotes {
+    private final AtomicInteger computed = new AtomicInteger();
+
+    /** Its cache is deployed with an expiry. */
+    @CacheResult(cacheName = "rates")
+    public int rate(String currency) {
+        return computed.incrementAndGet();
+    }
+
+    /** Its cache is deployed without limits. */
+    @CacheResult(cacheName = "prices")
+    public int price(String article) {
+        return computed.incrementAndGet();
+    }
+
+    @Retry(maxRetries = 2)
+    @Timeout(500)
+    public int fresh() {
+        return computed.incrementAndGet();
+    }
+}

@@ -1,0 +1,5 @@
+/** An application that knows nothing of the store. Only {@code quarkus.raft-config.live=all} makes it follow changes. */
+@NullMarked
+package io.quarkiverse.raftconfig.it.live;
+
+import org.jspecify.annotations.NullMarked;

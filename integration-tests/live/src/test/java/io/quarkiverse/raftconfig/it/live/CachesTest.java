@@ -1,0 +1,67 @@
+package io.quarkiverse.raftconfig.it.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import io.quarkus.cache.Cache;
+import io.quarkus.cache.CacheName;
+import io.quarkus.cache.CaffeineCache;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class CachesTest {
+    @Inject
+    Quotes quotes;
+    @CacheName("prices")
+    Cache prices;
+
+    @AfterEach
+    void removeValues() {
+        Api.removeAll("quarkus.cache");
+    }
+
+    @Test
+    void aShorterExpiryEndsTheEntriesThatAreThereAndTheDeployedOneComesBack() {
+        int cached = quotes.rate("EUR");
+        assertThat(quotes.rate("EUR")).isEqualTo(cached);
+
+        assertThat(Api.set("quarkus.cache.caffeine.rates.expire-after-write", "1ms")).isEqualTo("live");
+        await().until(() -> quotes.rate("EUR") != cached);
+        assertThat(Api.restartPending()).noneMatch(it -> it.contains("cache"));
+
+        removeValues();
+        // Each look comes a tenth of a second after the one before.
+        AtomicInteger before = new AtomicInteger();
+        await().until(() -> quotes.rate("EUR"), it -> it == before.getAndSet(it));
+    }
+
+    @Test
+    void aCacheThatWasDeployedWithoutLimitsGetsThem() {
+        List.of("a", "b", "c", "d").forEach(quotes::price);
+
+        assertThat(Api.set("quarkus.cache.caffeine.\"prices\".maximum-size", "2")).isEqualTo("live");
+        await().until(() -> prices.as(CaffeineCache.class).keySet().size() == 2);
+
+        // and the defaults for all caches count too
+        assertThat(Api.set("quarkus.cache.caffeine.expire-after-access", "1ms")).isEqualTo("live");
+        await().until(() -> Stream.of("a", "b", "c", "d").allMatch(it -> prices.as(CaffeineCache.class).getIfPresent(it) == null));
+        assertThat(Api.restartPending()).noneMatch(it -> it.contains("cache"));
+    }
+
+    @Test
+    void wrongLimitsAndOtherSettingsAreRejected() {
+        Api.put("quarkus.cache.caffeine.prices.maximum-size", "-1").expect(422);
+        Api.put("quarkus.cache.caffeine.prices.expire-after-write", "soon").expect(422);
+        Api.put("quarkus.cache.caffeine.expire-after-write", "-5s").expect(422);
+        Api.put("quarkus.cache.caffeine.maximum-size", "").expect(422);
+        assertThat(Api.put("quarkus.cache.caffeine.\"rates\".maximum-size", "5").expect(422).text()).contains("with quotes");
+        for (String name : List.of("enabled", "caffeine.prices.initial-capacity", "caffeine.pirces.maximum-size")) {
+            assertThat(Api.put("quarkus.cache." + name, "1").expect(422).text()).contains("is protected");
+        }
+    }
+}

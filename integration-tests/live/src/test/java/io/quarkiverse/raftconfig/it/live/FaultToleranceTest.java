@@ -1,0 +1,51 @@
+package io.quarkiverse.raftconfig.it.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class FaultToleranceTest {
+    private static final String METHOD = "quarkus.fault-tolerance.\"" + Quotes.class.getName() + "/fresh\".";
+
+    @Inject
+    Quotes quotes;
+
+    @AfterEach
+    void removeValues() {
+        Api.removeAll("fault-tolerance");
+    }
+
+    @Test
+    void itsSettingsCanBeStoredAndWaitForARestart() {
+        quotes.fresh();
+        Map<String, String> values = Map.of(METHOD + "retry.max-retries", "5", METHOD + "timeout.unit", "seconds",
+                METHOD + "retry.jitter-unit", "micros", METHOD + "retry.enabled", "false",
+                "quarkus.fault-tolerance.global.timeout.value", "700", "quarkus.fault-tolerance.enabled", "false");
+
+        values.forEach((name, value) -> assertThat(Api.set(name, value)).as(name).isEqualTo("restart"));
+
+        assertThat(Api.restartPending()).containsAll(values.keySet());
+    }
+
+    @Test
+    void aValueThatWouldPreventTheNextStartIsRejected() {
+        Api.put(METHOD + "timeout.value", "2s").expect(422);
+        Api.put(METHOD + "timeout.unit", "moments").expect(422);
+        assertThat(Api.put(METHOD + "retry.max-retries", "-2").expect(422).text()).contains("Fault Tolerance for");
+        assertThat(Api.put("quarkus.fault-tolerance.global.retry.delay", "999999999").expect(422).text())
+                .contains("Fault Tolerance for");
+    }
+
+    @Test
+    void namesOfClassesAndNamesThatNoMethodReadsStayProtected() {
+        for (String name : List.of(METHOD + "retry.retry-on", METHOD + "fallback.value", METHOD + "bulkhead.value",
+                "quarkus.fault-tolerance.\"org.acme.Other/fresh\".retry.max-retries")) {
+            assertThat(Api.put(name, "1").expect(422).text()).contains("is protected");
+        }
+    }
+}

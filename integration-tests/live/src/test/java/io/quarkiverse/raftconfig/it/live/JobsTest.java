@@ -1,0 +1,138 @@
+package io.quarkiverse.raftconfig.it.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.Scheduler;
+import io.quarkus.scheduler.SkippedExecution;
+import io.quarkus.scheduler.SuccessfulExecution;
+import io.quarkus.scheduler.Trigger;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The scheduler looks for due jobs once a second. So some tests watch several jobs at once. */
+@QuarkusTest
+class JobsTest {
+    @Inject
+    Jobs jobs;
+    @Inject
+    Scheduler scheduler;
+
+    @AfterEach
+    void removeValues() {
+        Api.removeAll("jobs.");
+        await().until(() -> Stream.of("report", "export", "tick").allMatch(it -> scheduler.getScheduledJob(it) == null));
+    }
+
+    @Test
+    void jobsThatWereOffRunWithTheirIdentitiesThreadsAndEvents() {
+        String failing = "_" + Jobs.class.getName() + "#failing";
+
+        assertThat(Api.set("jobs.report", "1s")).isEqualTo("live");
+        Api.set("jobs.failing", "1s");
+
+        await().until(() -> !successesOf("report").isEmpty() && !jobs.failures.isEmpty());
+        assertThat(jobs.failures.element().getExecution().getTrigger().getId()).isEqualTo(1 + failing);
+        assertThat(jobs.failures.element().getException()).hasMessageContaining("as the test wants");
+        assertThat(jobs.ranOnEventLoop).isTrue();
+        assertThat(skipsOf(2 + failing)).containsExactly(Jobs.Always.class.getName());
+        assertThat(Api.restartPending()).noneMatch(it -> it.startsWith("jobs."));
+    }
+
+    @Test
+    void aPauseOutlastsChangesAndOff() {
+        change("report", "1h");
+        scheduler.pause("report");
+
+        Api.set("jobs.report", "off");
+        await().until(() -> scheduler.getScheduledJob("report") == null);
+        change("report", "2h");
+
+        await().until(() -> scheduler.isPaused("report"));
+        scheduler.resume("report");
+        change("report", "3h");
+        assertThat(scheduler.isPaused("report")).isFalse();
+    }
+
+    @Test
+    void aRunInProgressStillPreventsTheNextOneAfterAChange() {
+        change("export", "1s");
+        await().until(() -> runsOf("export") == 1);
+        try {
+            Trigger changed = change("export", "2s");
+
+            await().until(() -> jobs.skips.stream().anyMatch(it -> changed.equals(it.getExecution().getTrigger())));
+            assertThat(runsOf("export")).isOne();
+        } finally {
+            jobs.endsOfExports.release(1000);
+        }
+        await().until(() -> runsOf("export") > 1);
+    }
+
+    @Test
+    void constantChangesNeitherSkipNorRepeatARunOfACronJob() {
+        change("tick", "* * * * * ?");
+        await().until(() -> !successesOf("tick").isEmpty());
+        Instant first = successesOf("tick").get(0);
+
+        AtomicInteger changes = new AtomicInteger();
+        await().pollInterval(Duration.ofMillis(5)).until(() -> {
+            Api.set("jobs.tick", changes.incrementAndGet() % 2 == 0 ? "* * * * * ?" : "0/1 * * * * ?");
+            return successesOf("tick").size() > 3;
+        });
+
+        List<Instant> ticks = successesOf("tick");
+        Instant last = ticks.get(ticks.size() - 1);
+        assertThat(ticks).doesNotHaveDuplicates()
+                .containsAll(successesOf("control").stream().filter(it -> it.isAfter(first) && it.isBefore(last)).toList());
+    }
+
+    @Test
+    void theOtherAttributesKeepTheValuesOfTheStart() {
+        assertThat(Api.set("jobs.zone", "UTC")).isEqualTo("restart");
+
+        Trigger noon = change("tick", "0 0 12 * * ?");
+        Trigger late = change("late", "2s");
+
+        assertThat(noon.getNextFireTime().atZone(ZoneId.of("Asia/Kathmandu")).toLocalTime()).isEqualTo(LocalTime.NOON);
+        assertThat(late.getNextFireTime()).isAfter(Instant.now().plus(Duration.ofMinutes(30)));
+        assertThat(successesOf("late")).isEmpty();
+        assertThat(Api.restartPending()).contains("jobs.zone").doesNotContain("jobs.tick", "jobs.late");
+    }
+
+    @Test
+    void aScheduleThatTheSchedulerWouldRefuseIsRejected() {
+        Api.put("jobs.report", "often").expect(422);
+        Api.put("jobs.tick", "*/5 * * * *").expect(422);
+    }
+
+    /** Returns when the scheduler has the new schedule. */
+    private Trigger change(String identity, String schedule) {
+        Trigger before = scheduler.getScheduledJob(identity);
+        Api.set("jobs." + identity, schedule);
+        return await().until(() -> scheduler.getScheduledJob(identity), it -> !it.equals(before));
+    }
+
+    private long runsOf(String identity) {
+        return jobs.runs.stream().filter(it -> it.getTrigger().getId().equals(identity)).count();
+    }
+
+    private List<Instant> successesOf(String identity) {
+        return jobs.successes.stream().map(SuccessfulExecution::getExecution)
+                .filter(it -> it.getTrigger().getId().equals(identity)).map(ScheduledExecution::getScheduledFireTime).toList();
+    }
+
+    private List<String> skipsOf(String identity) {
+        return jobs.skips.stream().filter(it -> it.getExecution().getTrigger().getId().equals(identity))
+                .map(SkippedExecution::getDetail).toList();
+    }
+}

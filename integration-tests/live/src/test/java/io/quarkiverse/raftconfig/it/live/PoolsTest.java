@@ -1,0 +1,88 @@
+package io.quarkiverse.raftconfig.it.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.AgroalConnectionPoolConfiguration;
+import io.quarkus.agroal.DataSource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class PoolsTest {
+    @Inject
+    AgroalDataSource orders;
+    @Inject
+    @DataSource("archive")
+    AgroalDataSource archive;
+
+    @AfterEach
+    void removeValues() {
+        Api.removeAll("datasource", "archive");
+        await().until(() -> limits(orders).maxSize() == 4 && limits(archive).maxSize() == 3);
+    }
+
+    @Test
+    void aPoolGivesOutAsManyConnectionsAsIsStored() throws SQLException {
+        assertThat(Api.set("quarkus.datasource.jdbc.acquisition-timeout", "50ms")).isEqualTo("live");
+        assertThat(Api.set("quarkus.datasource.jdbc.max-size", "1")).isEqualTo("live");
+        await().until(() -> limits(orders).maxSize() == 1);
+        orders.flush(AgroalDataSource.FlushMode.ALL);
+
+        try (Connection first = await().ignoreExceptions().until(orders::getConnection, it -> true)) {
+            // then a second caller times out
+            assertThatThrownBy(orders::getConnection).isInstanceOf(SQLException.class);
+
+            // until the pool may grow
+            Api.set("quarkus.datasource.jdbc.max-size", "2");
+            await().untilAsserted(() -> orders.getConnection().close());
+            assertThat(first.isValid(1)).isTrue();
+        }
+        assertThat(limits(archive).maxSize()).isEqualTo(3);
+        assertThat(Api.restartPending()).noneMatch(it -> it.contains("datasource"));
+    }
+
+    @Test
+    void aNamedPoolFollowsItsOwnNameAndThatOfAnExpression() {
+        assertThat(Api.set("archive.connections", "7")).isEqualTo("live");
+        await().until(() -> limits(archive).maxSize() == 7);
+
+        assertThat(Api.set("quarkus.datasource.\"archive\".jdbc.min-size", "2")).isEqualTo("live");
+        await().until(() -> limits(archive).minSize() == 2);
+
+        assertThat(Api.restartPending()).noneMatch(it -> it.contains("archive"));
+    }
+
+    @Test
+    void aValueThatAgroalWouldRefuseIsRejected() {
+        Api.put("quarkus.datasource.jdbc.max-size", "0").expect(422);
+        Api.put("quarkus.datasource.jdbc.max-size", "many").expect(422);
+        Api.put("quarkus.datasource.jdbc.max-size", "").expect(422);
+        Api.put("quarkus.datasource.jdbc.min-size", "5").expect(422);
+        Api.put("quarkus.datasource.jdbc.acquisition-timeout", "-1s").expect(422);
+        Api.put("archive.connections", "0").expect(422);
+    }
+
+    @Test
+    void aNameInAnotherFormThanTheDeployedOneIsRejectedBecauseItCouldHideTheUrl() {
+        assertThat(Api.put("quarkus.datasource.archive.jdbc.max-size", "5").expect(422).text()).contains("with quotes");
+        assertThat(Api.put("quarkus.datasource.archive.jdbc.min-size", "1").expect(422).text()).contains("with quotes");
+    }
+
+    @Test
+    void allOtherSettingsOfDataSourcesStayProtected() {
+        for (String name : List.of("jdbc.url", "password", "jdbc.max-lifetime", "jdbc.new-connection-sql", "other.jdbc.max-size")) {
+            assertThat(Api.put("quarkus.datasource." + name, "1").expect(422).text()).contains("is protected");
+        }
+    }
+
+    private static AgroalConnectionPoolConfiguration limits(AgroalDataSource pool) {
+        return pool.getConfiguration().connectionPoolConfiguration();
+    }
+}
