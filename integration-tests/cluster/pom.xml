@@ -75,6 +75,7 @@
                     <systemPropertyVariables>
                         <cluster.fork>${surefire.forkNumber}</cluster.fork>
                         <cluster.app>${cluster.app}</cluster.app>
+                        <cluster.live>${project.basedir}/../live/target/quarkus-app/quarkus-run.jar</cluster.live>
                         <cluster.app-for-archive>${cluster.app-for-archive}</cluster.app-for-archive>
                         <cluster.next-version>${cluster.next-version}</cluster.next-version>
                         <cluster.directory>${project.build.directory}/clusters</cluster.directory>
@@ -104,10 +105,24 @@
                 </property>
             </activation>
             <dependencies>
-                <!-- Only for the order of the reactor: the application is built before its replicas are run. -->
+                <!-- Only for the order of the reactor: the applications are built before their replicas are run. -->
                 <dependency>
                     <groupId>io.quarkiverse.raftconfig</groupId>
                     <artifactId>quarkus-raft-config-it-app</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-it-live</artifactId>
                     <version>${project.version}</version>
                     <type>pom</type>
                     <scope>provided</scope>

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
+import java.util.concurrent.Executors;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -88,3 +90,4 @@ final class DemoOrders implements AutoCloseable {
         services.stop(0);
     }
 }
+

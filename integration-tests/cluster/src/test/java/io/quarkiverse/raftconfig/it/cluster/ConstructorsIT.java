@@ -1,0 +1,94 @@
+package io.quarkiverse.raftconfig.it.cluster;
+
+import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.node.Cluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.directory;
+import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.required;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Three replicas and a follower with a {@code @ConfigScoped} bean whose constructor throws, hangs or is slow. */
+@Tag("thorough")
+class ConstructorsIT {
+    private static final String OPENING = "drawer.opening";
+    private static final String THROWS = "-1s";
+    private static final String HANGS = "1h";
+
+    private final Path app = Path.of(required("cluster.live"));
+    private final Cluster cluster = Cluster.of(app, directory(ConstructorsIT.class), Cluster.SMALL_JVM, 3);
+    private final Followers followers = new Followers(cluster, directory(ConstructorsIT.class), Cluster.SMALL_JVM);
+    private final List<Replica> all = new ArrayList<>(cluster.replicas());
+    private final Replica writer = all.get(0);
+
+    @BeforeEach
+    void start() {
+        cluster.start();
+        Replica follower = followers.make("follower");
+        follower.useApp(app);
+        follower.start();
+        follower.awaitReady(Cluster.START_TIMEOUT);
+        all.add(follower);
+    }
+
+    @AfterEach
+    void close() {
+        followers.close();
+        cluster.close();
+    }
+
+    @Test
+    void callersKeepTheOldInstanceAndATrialKeepsTheValueOut() throws IOException {
+        // when a value is tried with which the constructor throws, then one instance sees it, and it is not stored
+        Reply thrown = Api.tryOutIdly(writer, Map.of(OPENING, THROWS));
+        assertThat(thrown.status()).as(thrown.body()).isEqualTo(422);
+        assertThat(thrown.body()).contains("can't use the new values in", "Drawer");
+        assertThat(all).filteredOn(it -> it.logTail(100).contains("RAFTCFG05307")).hasSize(1);
+
+        // and the same if it hangs
+        Reply hung = Api.tryOutIdly(writer, Map.of(OPENING, HANGS));
+        assertThat(hung.status()).as(hung.body()).isEqualTo(422);
+        assertThat(hung.body()).contains("is still creating", "Drawer");
+        assertThat(Api.revision(writer)).isZero();
+        awaitEverywhere("0", 0);
+
+        // when it is only a little slow, then the value is stored
+        Reply slow = Api.tryOutIdly(writer, Map.of(OPENING, "500ms"));
+        assertThat(slow.status()).as(slow.body()).isEqualTo(200);
+        awaitEverywhere("500", 0);
+
+        // when such values are written without a trial, then each instance serves with the old one, and says so
+        Api.write(writer, OPENING, THROWS);
+        awaitEverywhere("500", 1);
+        Api.write(writer, OPENING, HANGS);
+        all.forEach(it -> assertThat(it.get("/drawer").body()).isEqualTo("500"));
+
+        // and the correction arrives, though it is slow and the former constructor still hangs
+        Api.write(writer, OPENING, "2s");
+        awaitEverywhere("2000", 0);
+        for (Replica replica : all) {
+            assertThat(Files.readString(replica.log())).doesNotContain("a drawer can't open");
+        }
+    }
+
+    private void awaitEverywhere(String millis, int stale) {
+        await().atMost(Cluster.START_TIMEOUT).untilAsserted(() -> {
+            for (Replica replica : all) {
+                assertThat(replica.get("/drawer").body()).as(replica.id()).isEqualTo(millis);
+                assertThat(replica.status().json().get("stale")).as(replica.id()).hasSize(stale);
+            }
+        });
+    }
+}

@@ -1,0 +1,5 @@
+/** Beans and REST clients that follow changes. */
+@NullMarked
+package io.quarkiverse.raftconfig.it.live.beans;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,183 @@
+package io.quarkiverse.raftconfig.it.live.beans;
+
+import io.quarkiverse.raftconfig.Changes;
+import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.live.LiveUpdates;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
+
+import java.net.URI;
+import java.lang.ref.WeakReference;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+
+import jakarta.inject.Inject;
+
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.it.live.Api;
+import io.quarkus.arc.ClientProxy;
+import io.quarkus.test.common.http.TestHTTPResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.smallrye.mutiny.helpers.test.AssertSubscriber;
+import io.vertx.core.http.HttpServerResponse;
+
+/** An unchanged REST client follows its address, timeouts and headers, and the resource that calls it follows its values. */
+@QuarkusTest
+class ClientsTest {
+    private static final String URL = "quarkus.rest-client.bank.url";
+    private static final String TENANT = "quarkus.rest-client.bank.headers.X-Tenant";
+
+    @RestClient
+    Bank bank;
+    @RestClient
+    Archive archive;
+    @Inject
+    TillResource till;
+    @Inject
+    ConfigStore store;
+    @Inject
+    LiveUpdates updates;
+    @TestHTTPResource("till/pay")
+    URI pay;
+
+    private BankServer server;
+
+    @BeforeEach
+    void openTheBank() {
+        server = new BankServer();
+        write(URL, server.address("first"));
+    }
+
+    @AfterEach
+    void closeTheBank() {
+        Api.removeAll("bank", "till.", "Archive");
+        server.close();
+    }
+
+    @Test
+    void newCallsHaveTheNewAddressAndHeaders() {
+        assertThat(echo()).isEqualTo("/first/echo null");
+
+        write(URL, server.address("second"));
+        write(TENANT, "eu");
+        assertThat(echo()).isEqualTo("/second/echo eu");
+
+        store.apply(Changes.none().remove(URL).remove(TENANT).put("bank/mp-rest/url", server.address("third")));
+        updates.catchUp().join();
+        assertThat(echo()).isEqualTo("/third/echo null");
+    }
+
+    @Test
+    void newCallsHaveTheNewTimeout() {
+        write("quarkus.rest-client.bank.read-timeout", "50");
+
+        assertThatThrownBy(bank::slow).hasMessageContaining("timeout period of 50ms");
+    }
+
+    @Test
+    void aValueWithWhichEachCallWouldFailIsRejected() {
+        assertThat(Api.put(URL, "bank-2:8080").expect(422).text()).contains("begins with http://");
+        assertThat(Api.put("bank/mp-rest/readTimeout", "-1").expect(422).text()).contains("a timeout of 0 to");
+    }
+
+    @Test
+    void aClientWithoutAnAddressWorksOnceItHasOne() {
+        assertThatThrownBy(archive::read).hasMessageContaining("Unable to determine the proper baseUrl");
+        assertThat(Api.get("status").json().path("stale")).isEmpty();
+
+        write(Archive.class.getName() + "/mp-rest/url", server.address("echo"));
+
+        assertThat(archive.read()).isEqualTo("/echo null");
+    }
+
+    @Test
+    void aCallAndAStreamThatOutlastAChangeEndNormally() {
+        // given a call on one instance, and a stream on the next
+        CompletableFuture<String> call = CompletableFuture.supplyAsync(bank::slow);
+        HttpServerResponse answer = server.nextResponse();
+        write(URL, server.address("second"));
+        AssertSubscriber<String> rates = bank.rates().subscribe().withSubscriber(AssertSubscriber.create(10));
+        HttpServerResponse events = server.nextResponse().putHeader("Content-Type", "text/event-stream");
+
+        // when the address changes, and the instances without calls have been closed
+        write(URL, server.address("third"));
+        echo();
+        write(URL, server.address("fourth"));
+        skipSeconds(200);
+        await().atMost(ONE_MINUTE).until(() -> server.connections() == 2);
+
+        // then both get their answers, and their connections are closed after that
+        answer.end("paid");
+        events.end("data: 1.08\n\n");
+        assertThat(call.join()).isEqualTo("paid");
+        rates.awaitCompletion().assertItems("1.08");
+        await().atMost(ONE_MINUTE).until(() -> {
+            skipSeconds(10);
+            return server.connections() == 0;
+        });
+    }
+
+    @Test
+    void aThousandTransactionsTearNoCallAndLeaveNothingBehind() {
+        // given constant calls
+        HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        Supplier<String> payment = () -> http.sendAsync(HttpRequest.newBuilder(pay).build(), BodyHandlers.ofString()).join().body();
+        AtomicBoolean isWriting = new AtomicBoolean(true);
+        CompletableFuture<Set<String>> answers = CompletableFuture.supplyAsync(
+                () -> Stream.generate(payment).takeWhile(it -> isWriting.get()).collect(Collectors.toSet()));
+
+        // when each transaction changes two values, and each tenth one the address too
+        List<WeakReference<Object>> old = new ArrayList<>();
+        for (int i = 1; i <= 1000; i++) {
+            old.add(new WeakReference<>(ClientProxy.unwrap(till)));
+            old.add(new WeakReference<>(ClientProxy.unwrap(bank)));
+            store.apply(Changes.put(Map.of("till.debit", "" + i, "till.credit", "" + i, URL, server.address("b" + i / 10))));
+            updates.catchUp().join();
+        }
+        isWriting.set(false);
+
+        // then each call has both values of one transaction, and none has failed
+        assertThat(answers.join()).hasSizeGreaterThan(1).allMatch(it -> it.matches("(\\d+) \\1 /\\w+/echo null"));
+        assertThat(payment.get()).isEqualTo("1000 1000 /b100/echo null");
+
+        // and the old instances and their connections go away
+        write(URL, server.address("last"));
+        await().atMost(ONE_MINUTE).untilAsserted(() -> {
+            skipSeconds(30);
+            System.gc();
+            assertThat(server.connections()).isZero();
+            assertThat(old.stream().filter(it -> it.get() != null)).isEmpty();
+        });
+    }
+
+    private String echo() {
+        return bank.echo().await().atMost(ONE_MINUTE);
+    }
+
+    private void write(String name, String value) {
+        assertThat(Api.set(name, value)).isEqualTo("live");
+        updates.catchUp().join();
+    }
+
+    private void skipSeconds(int seconds) {
+        IntStream.range(0, seconds).forEach(it -> updates.eachSecond());
+    }
+}
