@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
+import static org.awaitility.Durations.ONE_SECOND;
 
 import java.net.URI;
 import java.lang.ref.WeakReference;
@@ -25,11 +26,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.it.live.Api;
@@ -48,7 +51,7 @@ class ClientsTest {
     @RestClient
     Bank bank;
     @RestClient
-    Archive archive;
+    Instance<Archive> archive;
     @Inject
     TillResource till;
     @Inject
@@ -68,7 +71,7 @@ class ClientsTest {
 
     @AfterEach
     void closeTheBank() {
-        Api.removeAll("bank", "till.", "Archive");
+        Api.removeAll("bank", "till.");
         server.close();
     }
 
@@ -100,12 +103,14 @@ class ClientsTest {
 
     @Test
     void aClientWithoutAnAddressWorksOnceItHasOne() {
-        assertThatThrownBy(archive::read).hasMessageContaining("Unable to determine the proper baseUrl");
+        assertThatThrownBy(() -> archive.get().read()).hasMessageContaining("Unable to determine the proper baseUrl");
         assertThat(Api.get("status").json().path("stale")).isEmpty();
 
         write(Archive.class.getName() + "/mp-rest/url", server.address("echo"));
 
-        assertThat(archive.read()).isEqualTo("/echo null");
+        assertThat(archive.get().read()).isEqualTo("/echo null");
+        // and it can't lose its only address again
+        Api.send("DELETE", Api.pathOf(Archive.class.getName() + "/mp-rest/url"), "text/plain", "").expect(422);
     }
 
     @Test
@@ -136,6 +141,7 @@ class ClientsTest {
     }
 
     @Test
+    @Tag("thorough")
     void aThousandTransactionsTearNoCallAndLeaveNothingBehind() {
         // given constant calls
         HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -149,7 +155,8 @@ class ClientsTest {
         for (int i = 1; i <= 1000; i++) {
             old.add(new WeakReference<>(ClientProxy.unwrap(till)));
             old.add(new WeakReference<>(ClientProxy.unwrap(bank)));
-            store.apply(Changes.put(Map.of("till.debit", "" + i, "till.credit", "" + i, URL, server.address("b" + i / 10))));
+            Changes changes = Changes.put(Map.of("till.debit", "" + i, "till.credit", "" + i));
+            store.apply(i % 10 == 0 ? changes.put(URL, server.address("b" + i / 10)) : changes);
             updates.catchUp().join();
         }
         isWriting.set(false);
@@ -158,13 +165,15 @@ class ClientsTest {
         assertThat(answers.join()).hasSizeGreaterThan(1).allMatch(it -> it.matches("(\\d+) \\1 /\\w+/echo null"));
         assertThat(payment.get()).isEqualTo("1000 1000 /b100/echo null");
 
-        // and the old instances and their connections go away
+        // and the old instances, their connections and the threads that have created them go away
         write(URL, server.address("last"));
-        await().atMost(ONE_MINUTE).untilAsserted(() -> {
-            skipSeconds(30);
+        await().atMost(ONE_MINUTE).pollInterval(ONE_SECOND).untilAsserted(() -> {
+            skipSeconds(70);
             System.gc();
             assertThat(server.connections()).isZero();
             assertThat(old.stream().filter(it -> it.get() != null)).isEmpty();
+            assertThat(Thread.getAllStackTraces().keySet()).extracting(Thread::getName)
+                    .doesNotContain("raft-config-beans", "raft-config-live");
         });
     }
 
