@@ -1,9 +1,5 @@
 package io.quarkiverse.raftconfig.it.shop;
 
-import io.quarkiverse.raftconfig.LiveValue;
-
-import io.quarkiverse.raftconfig.ConfigScoped;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -25,6 +21,8 @@ import jakarta.ws.rs.core.Response.Status;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.LiveValue;
 
 /**
  * Passes payments on to a payment service. Its address and the rest can change at any time; without an address, there is none.

@@ -1,18 +1,16 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
-import java.util.concurrent.Executors;
-
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.util.concurrent.Executors;
 
 import org.awaitility.Awaitility;
 
@@ -90,4 +88,3 @@ final class DemoOrders implements AutoCloseable {
         services.stop(0);
     }
 }
-

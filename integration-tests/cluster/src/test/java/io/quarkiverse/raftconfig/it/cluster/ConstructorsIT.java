@@ -1,11 +1,5 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
-import io.quarkiverse.raftconfig.follow.Reply;
-import io.quarkiverse.raftconfig.node.Cluster;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-
 import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.directory;
 import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.required;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,11 +8,15 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
 
 /** Three replicas and a follower with a {@code @ConfigScoped} bean whose constructor throws, hangs or is slow. */
 @Tag("thorough")

@@ -1,7 +1,8 @@
 package io.quarkiverse.raftconfig.it.live;
 
-import jakarta.ws.rs.Path;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 
 @RegisterRestClient(configKey = "carrier")

@@ -1,10 +1,13 @@
 package io.quarkiverse.raftconfig.it.live;
 
-import io.quarkus.cache.CacheResult;
-import jakarta.enterprise.context.ApplicationScoped;
 import java.util.concurrent.atomic.AtomicInteger;
+
+import jakarta.enterprise.context.ApplicationScoped;
+
 import org.eclipse.microprofile.faulttolerance.Retry;
 import org.eclipse.microprofile.faulttolerance.Timeout;
+
+import io.quarkus.cache.CacheResult;
 
 /** Each result says how many were computed so far. */
 @ApplicationScoped

@@ -1,8 +1,7 @@
 package io.quarkiverse.raftconfig.it.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -14,7 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+
 import org.eclipse.microprofile.config.ConfigProvider;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 
 /** The HTTP API of the application under test. */
 public final class Api {
@@ -73,7 +76,8 @@ public final class Api {
     /** What this instance makes of the properties below {@code prefix}. */
     public static JsonNode effective(String prefix) {
         String node = get("status").json().path("nodeId").asText();
-        return get("nodes/" + node + "/effective?prefix=" + URLEncoder.encode(prefix, StandardCharsets.UTF_8)).expect(200).json();
+        return get("nodes/" + node + "/effective?prefix=" + URLEncoder.encode(prefix, StandardCharsets.UTF_8)).expect(200)
+                .json();
     }
 
     public static String pathOf(String name) {

@@ -2,16 +2,20 @@ package io.quarkiverse.raftconfig.it.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+import jakarta.inject.Inject;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
 import io.quarkus.cache.Cache;
 import io.quarkus.cache.CacheName;
 import io.quarkus.cache.CaffeineCache;
 import io.quarkus.test.junit.QuarkusTest;
-import jakarta.inject.Inject;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 class CachesTest {
@@ -49,7 +53,8 @@ class CachesTest {
 
         // and the defaults for all caches count too
         assertThat(Api.set("quarkus.cache.caffeine.expire-after-access", "1ms")).isEqualTo("live");
-        await().until(() -> Stream.of("a", "b", "c", "d").allMatch(it -> prices.as(CaffeineCache.class).getIfPresent(it) == null));
+        await().until(
+                () -> Stream.of("a", "b", "c", "d").allMatch(it -> prices.as(CaffeineCache.class).getIfPresent(it) == null));
         assertThat(Api.restartPending()).noneMatch(it -> it.contains("cache"));
     }
 

@@ -2,11 +2,7 @@ package io.quarkiverse.raftconfig.it.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpServer;
-import io.quarkus.test.junit.QuarkusTest;
-import jakarta.inject.Inject;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,10 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+
+import jakarta.inject.Inject;
+
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+
+import io.quarkus.test.junit.QuarkusTest;
 
 /** Which names of REST clients can be stored, and that they are one setting. */
 @QuarkusTest
@@ -66,7 +71,8 @@ class ClientNamesTest {
 
         for (String name : names) {
             String path = "/" + names.indexOf(name);
-            Api.send("PATCH", "properties", "application/merge-patch+json", replacing(names, name, address() + path)).expect(200);
+            Api.send("PATCH", "properties", "application/merge-patch+json", replacing(names, name, address() + path))
+                    .expect(200);
 
             awaitAnswer(path + "/level null");
             assertThat(Api.restartPending()).as(name).noneMatch(it -> it.contains("tock"));
@@ -90,7 +96,8 @@ class ClientNamesTest {
         Api.set("quarkus.rest-client.stock.url", address());
 
         awaitAnswer("/level Bearer 4711");
-        assertThat(List.of(Api.get(Api.pathOf(name)).text(), Api.get("export").expect(200).text(), Api.effective("").toString()))
+        assertThat(
+                List.of(Api.get(Api.pathOf(name)).text(), Api.get("export").expect(200).text(), Api.effective("").toString()))
                 .allMatch(it -> it.contains("Authorization") && !it.contains("4711"));
         assertThat(Api.restartPending()).doesNotContain(name);
     }
@@ -104,7 +111,8 @@ class ClientNamesTest {
 
     @Test
     void aStoredUrlReplacesTheDeployedUri() {
-        Api.send("PUT", Api.pathOf("quarkus.rest-client.carrier.url") + "?trial=none&comment=test", "text/plain", address()).expect(201);
+        Api.send("PUT", Api.pathOf("quarkus.rest-client.carrier.url") + "?trial=none&comment=test", "text/plain", address())
+                .expect(201);
 
         await().ignoreExceptions().untilAsserted(() -> assertThat(carrier.price()).isEqualTo("/price null"));
     }
@@ -124,7 +132,8 @@ class ClientNamesTest {
 
     @Test
     void allNamesOfAnAddressNeedItsTrial() {
-        for (String name : List.of("quarkus.rest-client.carrier.url", "quarkus.rest-client.\"Carrier\".uri", "carrier/mp-rest/url",
+        for (String name : List.of("quarkus.rest-client.carrier.url", "quarkus.rest-client.\"Carrier\".uri",
+                "carrier/mp-rest/url",
                 Carrier.class.getName() + "/mp-rest/override-uri")) {
             assertThat(Api.put(name, address()).expect(422).text()).as(name).contains("must be tried");
         }
@@ -142,7 +151,8 @@ class ClientNamesTest {
     void theConsoleGetsEachSettingOnceWithItsTypeBeforeAnythingIsStored() {
         assertThat(Api.effective("quarkus.rest-client.").path("notStored").findValuesAsText("name")).contains(
                 "quarkus.rest-client.stock.url", "quarkus.rest-client.stock.connect-timeout",
-                "quarkus.rest-client.stock.headers.X-Tenant", "quarkus.rest-client.carrier.uri", "quarkus.rest-client.read-timeout")
+                "quarkus.rest-client.stock.headers.X-Tenant", "quarkus.rest-client.carrier.uri",
+                "quarkus.rest-client.read-timeout")
                 .doesNotContain("quarkus.rest-client.stock.uri", "quarkus.rest-client.carrier.url")
                 .noneMatch(it -> it.contains("Stock"));
         assertThat(declarations("quarkus.rest-client.stock.read-timeout")).singleElement().satisfies(it -> {
@@ -153,7 +163,8 @@ class ClientNamesTest {
     }
 
     private void awaitAnswer(String expected) {
-        await().pollInterval(Duration.ofMillis(20)).ignoreExceptions().untilAsserted(() -> assertThat(stock.level()).isEqualTo(expected));
+        await().pollInterval(Duration.ofMillis(20)).ignoreExceptions()
+                .untilAsserted(() -> assertThat(stock.level()).isEqualTo(expected));
     }
 
     private String address() {
@@ -168,6 +179,7 @@ class ClientNamesTest {
     }
 
     private static List<JsonNode> declarations(String name) {
-        return Api.get("schema").json().path("declarations").valueStream().filter(it -> it.path("name").asText().equals(name)).toList();
+        return Api.get("schema").json().path("declarations").valueStream().filter(it -> it.path("name").asText().equals(name))
+                .toList();
     }
 }

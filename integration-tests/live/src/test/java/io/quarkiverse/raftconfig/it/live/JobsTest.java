@@ -2,13 +2,7 @@ package io.quarkiverse.raftconfig.it.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import io.quarkus.scheduler.ScheduledExecution;
-import io.quarkus.scheduler.Scheduler;
-import io.quarkus.scheduler.SkippedExecution;
-import io.quarkus.scheduler.SuccessfulExecution;
-import io.quarkus.scheduler.Trigger;
-import io.quarkus.test.junit.QuarkusTest;
-import jakarta.inject.Inject;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -16,8 +10,18 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+
+import jakarta.inject.Inject;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+
+import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.Scheduler;
+import io.quarkus.scheduler.SkippedExecution;
+import io.quarkus.scheduler.SuccessfulExecution;
+import io.quarkus.scheduler.Trigger;
+import io.quarkus.test.junit.QuarkusTest;
 
 /** The scheduler looks for due jobs once a second. So some tests watch several jobs at once. */
 @QuarkusTest

@@ -3,16 +3,20 @@ package io.quarkiverse.raftconfig.it.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+import jakarta.inject.Inject;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionPoolConfiguration;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.test.junit.QuarkusTest;
-import jakarta.inject.Inject;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 class PoolsTest {
@@ -77,7 +81,8 @@ class PoolsTest {
 
     @Test
     void allOtherSettingsOfDataSourcesStayProtected() {
-        for (String name : List.of("jdbc.url", "password", "jdbc.max-lifetime", "jdbc.new-connection-sql", "other.jdbc.max-size")) {
+        for (String name : List.of("jdbc.url", "password", "jdbc.max-lifetime", "jdbc.new-connection-sql",
+                "other.jdbc.max-size")) {
             assertThat(Api.put("quarkus.datasource." + name, "1").expect(422).text()).contains("is protected");
         }
     }

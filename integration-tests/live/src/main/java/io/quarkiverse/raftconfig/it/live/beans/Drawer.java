@@ -21,7 +21,8 @@ public class Drawer {
         if (opening.isNegative()) {
             throw new IllegalArgumentException("a drawer can't open in " + opening);
         }
-        this.opening = new CompletableFuture<Duration>().completeOnTimeout(opening, opening.toMillis(), TimeUnit.MILLISECONDS).join();
+        this.opening = new CompletableFuture<Duration>().completeOnTimeout(opening, opening.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     @GET

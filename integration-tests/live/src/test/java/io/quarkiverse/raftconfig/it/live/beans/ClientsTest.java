@@ -1,8 +1,16 @@
 package io.quarkiverse.raftconfig.it.live.beans;
 
-import io.quarkiverse.raftconfig.Changes;
-import io.quarkiverse.raftconfig.ConfigStore;
-import io.quarkiverse.raftconfig.live.LiveUpdates;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
+import static org.awaitility.Durations.ONE_SECOND;
+
+import java.lang.ref.WeakReference;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,18 +22,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import static org.awaitility.Durations.ONE_MINUTE;
-import static org.awaitility.Durations.ONE_SECOND;
-
-import java.net.URI;
-import java.lang.ref.WeakReference;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
-
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 
@@ -35,7 +31,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.Changes;
+import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.it.live.Api;
+import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -145,7 +144,8 @@ class ClientsTest {
     void aThousandTransactionsTearNoCallAndLeaveNothingBehind() {
         // given constant calls
         HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        Supplier<String> payment = () -> http.sendAsync(HttpRequest.newBuilder(pay).build(), BodyHandlers.ofString()).join().body();
+        Supplier<String> payment = () -> http.sendAsync(HttpRequest.newBuilder(pay).build(), BodyHandlers.ofString()).join()
+                .body();
         AtomicBoolean isWriting = new AtomicBoolean(true);
         CompletableFuture<Set<String>> answers = CompletableFuture.supplyAsync(
                 () -> Stream.generate(payment).takeWhile(it -> isWriting.get()).collect(Collectors.toSet()));

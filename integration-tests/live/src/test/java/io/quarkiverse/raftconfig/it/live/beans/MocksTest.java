@@ -1,22 +1,16 @@
 package io.quarkiverse.raftconfig.it.live.beans;
 
-import io.quarkiverse.raftconfig.live.LiveUpdates;
-
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import static org.awaitility.Durations.ONE_MINUTE;
-
 
 import jakarta.inject.Inject;
 
 import org.junit.jupiter.api.Test;
+import org.mockito.Mockito;
 
 import io.quarkiverse.raftconfig.it.live.Api;
+import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkus.test.InjectMock;
 import io.quarkus.test.junit.QuarkusTest;
-
-import org.mockito.Mockito;
 
 /** A mock replaces a bean that follows changes, also across a change. */
 @QuarkusTest
