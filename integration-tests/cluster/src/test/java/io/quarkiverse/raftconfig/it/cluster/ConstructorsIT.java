@@ -17,7 +17,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-
 /** Three replicas and a follower with a {@code @ConfigScoped} bean whose constructor throws, hangs or is slow. */
 @Tag("thorough")
 class ConstructorsIT {
