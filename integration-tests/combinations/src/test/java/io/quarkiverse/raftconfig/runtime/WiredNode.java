@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.schema.DeclaredSettings;
 import io.quarkiverse.raftconfig.source.LiveValues;
 
 import java.io.ByteArrayInputStream;
@@ -102,18 +103,20 @@ public final class WiredNode {
      * @param defaults its {@code application.properties}
      * @param tried {@code names.trial}
      * @param approved {@code names.approval}
+     * @param protectedNames {@code names.protected}; null for the default
      */
     public record Deployment(String name, List<Declaration> declared, Map<String, String> defaults, List<String> tried,
-            List<String> approved) {
+            List<String> approved, @Nullable List<String> protectedNames) {
     }
 
     public WiredNode(Node node, Loop loop, Deployment deployment) {
         this.node = node;
         this.loop = loop;
-        NameRules names = new NameRules(NameRules.PROTECTED, NameRules.SECRET, deployment.tried(), deployment.approved());
+        NameRules names = new NameRules(deployment.protectedNames(), NameRules.SECRET, deployment.tried(), deployment.approved());
         encryption = new Encryption(id(), KEYS, names, Map::of);
         shown = new ShownState(node, encryption, loop::execute);
         Schema schema = schema(deployment.declared());
+        names.open(new DeclaredSettings(schema));
         RaftConfigSource source = new RaftConfigSource(shown::now, names::isProtected, name -> false,
                 new Forms(schema::isMap, schema::isMappedMap, schema::isSingle), 270, true, loop::execute);
         ReadsInterceptor reads = new ReadsInterceptor();

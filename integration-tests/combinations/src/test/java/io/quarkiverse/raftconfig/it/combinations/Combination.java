@@ -21,7 +21,9 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
         PLAIN("shop.limit"),
         SECRET("shop.password"),
         LIST_ELEMENT("shop.sizes[1]"),
-        WITH_PROFILE("%prod.shop.fee");
+        WITH_PROFILE("%prod.shop.fee"),
+        /** Lists of names, and the prefixes of followers, have only another name of this setting. */
+        OF_REST_CLIENT("quarkus.rest-client.bank.read-timeout");
 
         final String written;
 

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
+import org.jspecify.annotations.Nullable;
+import io.quarkiverse.raftconfig.schema.Trait;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -45,6 +47,7 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 final class Installation {
     /** The value of each name in {@code application.properties}. */
     static final String DEPLOYED_VALUE = "0";
+    private static final String OTHER_NAME = "shop.Bank/mp-rest/readTimeout";
 
     /** The shop injects it, and does not start without a value. The application {@code orders} does not know it. */
     static final String REQUIRED = "shop.name";
@@ -73,6 +76,8 @@ final class Installation {
     private final Map<String, WiredNode> nodes = new TreeMap<>();
     private final NodeId leader;
     private int linearizableReads;
+    private boolean isShopLive = true;
+    private @Nullable List<String> protectedOnMembers;
     private Consumer<WiredNode> onStart = node -> {
     };
 
@@ -161,13 +166,20 @@ final class Installation {
     private Deployment deployment(String application, Class<?> type, List<Declaration> more) {
         List<String> names = Stream.of(Name.values()).map(Name::read).toList();
         List<String> listed = List.of("shop.*");
+        boolean isLive = isShopLive || !application.equals("shop");
         return new Deployment(application,
-                Stream.concat(more.stream(), names.stream()
-                        .map(it -> new Declaration(it.replace("[1]", "[*]"), ValueType.of(type), false, true, application,
-                                "field", false, null, List.of())))
-                        .toList(),
+                Stream.concat(more.stream(),
+                        Stream.concat(names.stream(), Stream.of(OTHER_NAME)).map(it -> declaration(it, type, application))
+.filter(it -> isLive || !it.has(Trait.SETTING))).toList(),
                 names.stream().collect(Collectors.toMap(it -> it, it -> DEPLOYED_VALUE)),
-                safeguard == Safeguard.TRIED ? listed : List.of(), safeguard == Safeguard.APPROVED ? listed : List.of());
+                safeguard == Safeguard.TRIED ? listed : List.of(), safeguard == Safeguard.APPROVED ? listed : List.of(),
+                isLive ? null : protectedOnMembers);
+    }
+
+    private static Declaration declaration(String name, Class<?> type, String application) {
+        Declaration declared = new Declaration(name.replace("[1]", "[*]"), ValueType.of(type), false, true, application, "field",
+                false, null, List.of());
+        return name.equals(Name.OF_REST_CLIENT.written) || name.equals(OTHER_NAME) ? declared.with(Trait.SETTING) : declared;
     }
 
     /** Kills and starts the members that don't lead, one by one. The first has only its log, the second a snapshot. */
@@ -186,6 +198,14 @@ final class Installation {
         members.forEach(cluster::crash);
         nodes.clear();
         start(members);
+    }
+
+    /** Starts all members again with a build of the shop that has no {@code quarkus.raft-config.live}. */
+    void restartWithoutLive(@Nullable List<String> protectedNames) {
+        isShopLive = false;
+        protectedOnMembers = protectedNames;
+        restartAll();
+        get(leader().serve(feed, List.of("quarkus.")));
     }
 
     /** Calls {@code listener} with each node that runs, and with each that has started later. */
