@@ -114,6 +114,8 @@ export const texts = {
             'must consist of segments of [A-Za-z0-9_/:@$+-] or "quoted" segments, separated by dots. A segment may have an index such as [0], and the name may begin with %profile. The character at position {position} is not allowed',
         'says.protected':
             'is protected: a replicated value must not change the platform or the security of the application. quarkus.raft-config.names.protected lists the protected names, and can permit single ones',
+        'says.notLive':
+            '{what}. With quarkus.raft-config.live in the build, some settings of the REST clients, pools, caches and guarded methods of this application can be written: GET /schema lists them',
         'says.tooLarge': 'the value of {name} has {size} bytes; at most {max} are allowed ({setting})',
         'says.bytes': 'must have at most {max} bytes',
         'says.pairs': 'key=value pairs, with semicolons between them, each value being {what}',
@@ -482,6 +484,8 @@ export const texts = {
             'muss aus Segmenten mit [A-Za-z0-9_/:@$+-] oder Segmenten in "Anführungszeichen" bestehen, mit Punkten dazwischen. Ein Segment darf einen Index wie [0] haben, und am Anfang darf %profil stehen. Das Zeichen an Stelle {position} ist nicht erlaubt',
         'says.protected':
             'ist geschützt: Ein replizierter Wert darf weder die Plattform noch die Sicherheit der Anwendung ändern. quarkus.raft-config.names.protected nennt die geschützten Namen und kann einzelne erlauben',
+        'says.notLive':
+            '{what}. Mit quarkus.raft-config.live im Build lassen sich einige Einstellungen der REST-Clients, Pools, Caches und abgesicherten Methoden dieser Anwendung schreiben: GET /schema nennt sie',
         'says.tooLarge': 'Der Wert von {name} hat {size} Bytes; erlaubt sind höchstens {max} ({setting})',
         'says.bytes': 'darf höchstens {max} Bytes haben',
         'says.pairs': 'Paare der Form Schlüssel=Wert mit Semikolons dazwischen, jeder Wert {what}',
