@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
 import jakarta.enterprise.context.NormalScope;
 
 /**
- * Like {@code @ApplicationScoped}, but the bean is created anew when a property changes that it has read while it was created.
+ * Like {@code @ApplicationScoped}, but the bean is recreated when a property that it read during its creation changes.
  *
  * <pre>
  * &#64;ConfigScoped

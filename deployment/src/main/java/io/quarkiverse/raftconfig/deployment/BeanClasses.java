@@ -22,7 +22,7 @@ import io.quarkus.arc.processor.DotNames;
 import io.smallrye.config.ConfigMapping;
 
 /**
- * Decides by the declarations of a class whether its bean can be created anew without harm. In doubt it can't. It does not read
+ * Decides by the declarations of a class whether its bean can be created anew without harm. If in doubt, the bean keeps its scope. It does not read
  * bytecode, so it does not see that a method assigns an injected field.
  */
 final class BeanClasses {

@@ -133,7 +133,7 @@ public final class ConfigScopeProcessor {
             }
             Class<?> type = mapping.getConfigClass();
             beans.produce(SyntheticBeanBuildItem.configure(type).addType(type).scope(ConfigScoped.class)
-                    .addQualifier(LiveMappings.Newest.class).unremovable().creator(LiveMappings.OfState.class)
+                    .addQualifier(LiveMappings.Newest.class).unremovable().creator(LiveMappings.Current.class)
                     .param(LiveMappings.TYPE, type).param(LiveMappings.PREFIX, mapping.getPrefix()).done());
             // With the lowest priority, so that a mock of the application wins.
             beans.produce(SyntheticBeanBuildItem.configure(type).types(mapping.getTypes().toArray(Type[]::new))

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkus.runtime.Startup;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.test.QuarkusUnitTest;
 
@@ -16,11 +17,19 @@ import io.quarkus.test.QuarkusUnitTest;
 class ConfigScopedObserverTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
-            .assertException(failure -> assertThat(failure).hasStackTraceContaining("use @PostConstruct instead"));
+            .assertException(failure -> assertThat(failure).hasStackTraceContaining("Bank is @ConfigScoped")
+.hasStackTraceContaining("Shop is @ConfigScoped").hasStackTraceContaining("use @PostConstruct instead"));
 
     @Test
     void anObserverOfTheStartFailsTheBuild() {
         fail("the application was built");
+    }
+
+    @ConfigScoped
+    public static class Shop {
+        @Startup
+        void open() {
+        }
     }
 
     @ConfigScoped

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import java.util.concurrent.atomic.AtomicInteger;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
@@ -128,16 +130,19 @@ class ConfigScopedTest {
     @Test
     void noCallSeesHalfOfATransaction() {
         AtomicBoolean writes = new AtomicBoolean(true);
+        AtomicInteger calls = new AtomicInteger();
         CompletableFuture<Integer> torn = CompletableFuture.supplyAsync(() -> {
             int found = 0;
             while (writes.get()) {
                 // The values only grow, so a bean that is asked later must not have a smaller one.
                 found += pair.isWhole() && pair.left() <= caller.left() && caller.left() <= pair.left() ? 0 : 1;
+                calls.incrementAndGet();
                 Thread.yield();
             }
             return found;
         });
 
+        await().atMost(ONE_MINUTE).until(() -> calls.get() > 0);
         IntStream.range(100, 300).mapToObj(String::valueOf)
                 .forEach(it -> store.apply(Changes.none().put("pair.left", it).put("pair.right", it)));
         updates.catchUp().join();
@@ -150,7 +155,13 @@ class ConfigScopedTest {
 
     @Test
     void anObserverFindsTheNewInstance() {
-        store.put("produced.text", "observed");
+        // given a round that waits for a constructor
+        write("fragile.mode", "quick");
+        store.apply(Changes.none().put("fragile.mode", "hang a little").put("produced.text", "observed"));
+        await().atMost(ONE_MINUTE).until(Fragile.GATE::hasQueuedThreads);
+        assertThat(Observer.SEEN).doesNotContainKey("observed");
+
+        Fragile.GATE.release();
 
         await().atMost(ONE_MINUTE).until(() -> Observer.SEEN.containsKey("observed"));
         assertThat(Observer.SEEN).containsEntry("observed", "observed");
@@ -244,6 +255,8 @@ class ConfigScopedTest {
         write("produced.text", "two");
 
         assertThat(produced.get()).isEqualTo("two");
+        skipSeconds(10);
+        assertThat(Producer.DISPOSED).doesNotContain("one");
         skipSecondsUntil(() -> Producer.DISPOSED.contains("one"));
         assertThat(Producer.DISPOSED).doesNotContain("two");
     }
@@ -367,7 +380,7 @@ class ConfigScopedTest {
         void open() {
             if (mode.equals("throw") || isDown) {
                 throw new IllegalStateException("the value " + mode);
-            } else if (mode.equals("hang")) {
+            } else if (mode.startsWith("hang")) {
                 GATE.acquireUninterruptibly();
             }
         }

@@ -52,6 +52,8 @@ class UnchangedBeansTest {
     Delivery delivery;
     @Inject
     Unfinished unfinished;
+    @Inject
+    OnOtherService dependent;
 
     private static void namesTheBeanThatStays(List<LogRecord> records) {
         assertThat(records).singleElement().extracting(it -> it.getParameters()[0]).asString()
@@ -90,6 +92,15 @@ class UnchangedBeansTest {
         write(Changes.none().put("unfinished.key", "k"));
 
         assertThat(unfinished.key()).isEqualTo("k");
+    }
+
+    @Test
+    void aCallOfABeanWithoutAnInstanceTriesAgain() {
+        assertThatThrownBy(dependent::name).hasMessage("down");
+
+        OnOtherService.isUp = true;
+
+        assertThat(dependent.name()).isEqualTo("other");
     }
 
     private void write(Changes changes) {
@@ -141,6 +152,23 @@ class UnchangedBeansTest {
 
         String text() {
             return text;
+        }
+    }
+
+    @ApplicationScoped
+    public static class OnOtherService {
+        static volatile boolean isUp;
+        private final String name;
+
+        OnOtherService(@ConfigProperty(name = "other.name", defaultValue = "other") String name) {
+            if (!isUp) {
+                throw new IllegalStateException("down");
+            }
+            this.name = name;
+        }
+
+        String name() {
+            return name;
         }
     }
 

@@ -39,7 +39,7 @@ final class Calls {
     private volatile boolean isUnsure;
     private volatile int quietSeconds;
 
-    void areCounted() {
+    void markCounted() {
         areCounted = true;
     }
 
@@ -96,10 +96,12 @@ final class Calls {
     }
 
     /**
-     * Called once a second after the instance was replaced. To count these calls is safer than a clock: a process that was
-     * paused has not given its threads time.
+     * Called once a second after the instance was replaced. It counts ticks instead of reading a clock: while the process is
+     * paused, calls make no progress.
+     *
+     * @return whether the instance can be destroyed
      */
-    synchronized boolean haveEnded() {
+    synchronized boolean tick() {
         int quiet = open.get() > 0 ? 0 : quietSeconds + 1;
         quietSeconds = quiet;
         return quiet > (areCounted && !isUnsure ? QUIET_SECONDS : QUIET_SECONDS_UNSURE);

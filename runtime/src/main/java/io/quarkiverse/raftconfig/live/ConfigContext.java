@@ -1,5 +1,10 @@
 package io.quarkiverse.raftconfig.live;
 
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
 import java.lang.annotation.Annotation;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,8 +36,8 @@ import io.quarkus.arc.InjectableContext;
  * bean that has an instance never waits.
  */
 public final class ConfigContext implements InjectableContext {
-    /** How long a caller of a bean without an instance waits for another thread's round. */
-    private static final int TURN_SECONDS_MAX = 60;
+    /** How long a caller of a bean without an instance waits for another thread. */
+    private static final int WAIT_SECONDS_MAX = 60;
 
     /** Not a lock, because another thread can continue a round. */
     private final Semaphore turn = new Semaphore(1);
@@ -41,9 +46,12 @@ public final class ConfigContext implements InjectableContext {
     private volatile Map<Contextual<?>, Slot> slots = Map.of();
     private volatile @Nullable Round round;
     private volatile boolean isInBackground;
+    
     private volatile @Nullable Sources sources;
-    /** That of the last round in the background; null during the start. */
-    private volatile @Nullable SeenState followed;
+    /** Begins a round in the background. Null during the start: then rounds run on the threads of their callers. */
+    private volatile @Nullable Supplier<CompletableFuture<Void>> background;
+    /** Beans without an instance, which the next round in the background tries to create. */
+    private final Set<InjectableBean<?>> wanted = ConcurrentHashMap.newKeySet();
 
     public static ConfigContext ofApplication() {
         return (ConfigContext) Arc.container().getActiveContext(ConfigScoped.class);
@@ -60,11 +68,11 @@ public final class ConfigContext implements InjectableContext {
         return slot == null ? null : (T) slot.instance();
     }
 
-    /** As with another scope, a call creates the first instance if the start has not done that. */
+    /** As with another scope, a call of a bean without an instance waits for an attempt to create one. */
     @Override
     public <T> T get(Contextual<T> bean, CreationalContext<T> unused) {
         if (get(bean) == null) {
-            create(List.of((InjectableBean<?>) bean));
+            create(List.of((InjectableBean<?>) bean), WAIT_SECONDS_MAX);
         }
         T instance = get(bean);
         if (instance == null) {
@@ -86,7 +94,7 @@ public final class ConfigContext implements InjectableContext {
     }
 
     /** From now on, what a creation reads is recorded. */
-    void reads(Sources its) {
+    void useSources(Sources its) {
         sources = its;
     }
 
@@ -95,23 +103,25 @@ public final class ConfigContext implements InjectableContext {
         return sources;
     }
 
-    /** Tries to create those of {@code beans} that have no instance, on this thread. */
-    void create(Collection<InjectableBean<?>> beans) {
-        boolean hasFailedBefore = followed != null && beans.stream().allMatch(slots::containsKey);
-        if (!takeTurn(hasFailedBefore ? 0 : TURN_SECONDS_MAX)) {
-            if (hasFailedBefore) {
-                return;
-            }
-            throw new CreationException("A @ConfigScoped bean can't be created, because another thread is still creating "
-                    + creating() + ". Its constructor must not wait for a thread that calls such a bean during the start.");
+    /**
+     * Tries to create those of {@code beans} that have no instance.
+     *
+     * @param seconds how long to wait for another thread
+     */
+    void create(Collection<InjectableBean<?>> beans, int seconds) {
+        Supplier<CompletableFuture<Void>> catchUp = background;
+        if (catchUp != null) {
+            wanted.addAll(beans);
+            catchUp.get().copy().completeOnTimeout(null, seconds, TimeUnit.SECONDS).join();
+            return;
+        } else if (!takeTurn(seconds)) {
+            throw new CreationException("A @ConfigScoped bean was not created within " + seconds + " seconds, because another "
+                    + "thread is still creating " + creating() + ". Check whether that constructor waits for this thread.");
         }
         try {
-            Sources from = sources;
-            // After the start it is not for a caller to replace other instances.
-            SeenState state = followed != null ? followed : from == null ? null : from.newest();
-            Round now = new Round(slots, from, state, it -> beans.contains(it.creation().bean) && !it.creation().isRunning());
+            Round now = new Round(slots, sources, beans);
             round = now;
-            publish(now.run(beans), state);
+            publish(now.run(), now.state());
         } finally {
             endTurn();
         }
@@ -133,18 +143,19 @@ public final class ConfigContext implements InjectableContext {
     }
 
     /**
-     * Ends the start.
+     * Ends the start. From now on, all rounds run in the background.
      *
+     * @param catchUp begins such a round, and completes when it has ended
      * @throws RuntimeException of the first of {@code required} that could not be created
      */
-    void require(Collection<InjectableBean<?>> required) {
-        create(required);
+    void start(Collection<InjectableBean<?>> required, Supplier<CompletableFuture<Void>> catchUp) {
+        create(required, WAIT_SECONDS_MAX);
         for (InjectableBean<?> bean : required) {
             if (get(bean) == null) {
                 throw slots.getOrDefault(bean, Slot.EMPTY).missing();
             }
         }
-        followed = Objects.requireNonNull(sources).newest();
+        background = catchUp;
     }
 
     /**
@@ -161,12 +172,12 @@ public final class ConfigContext implements InjectableContext {
         boolean hasTurn = true;
         try {
             for (Round now = begun;; now = null) {
-                now = now != null ? now : new Round(slots, from, from.newest(), Slot.Failed::isDue);
+                now = now != null ? now : new Round(slots, from, List.copyOf(wanted));
                 round = now;
                 isInBackground = true;
-                Map<Contextual<?>, Slot> result = now.run(List.of());
+                Map<Contextual<?>, Slot> result = now.run();
                 if (!now.isSpoiledBy(from.state().get())) {
-                    followed = now.state();
+                    now.wanted().forEach(wanted::remove);
                     publish(result, now.state());
                     return true;
                 }
@@ -210,7 +221,7 @@ public final class ConfigContext implements InjectableContext {
     /** Called once a second. Returns whether it is time to repeat a creation that has failed. */
     boolean countDownToRetries() {
         return slots.values().stream().filter(it -> it.stale() != null).map(it -> Objects.requireNonNull(it.failed()))
-                .filter(it -> it.secondsLeft().updateAndGet(left -> Math.max(0, left - 1)) == 0 && it.isDue()).count() > 0;
+                .filter(it -> it.secondsLeft().updateAndGet(left -> Math.max(0, left - 1)) == 0 && it.isDue(false)).count() > 0;
     }
 
     /** Called once a second. Returns the replaced instances that can be destroyed now. */
@@ -236,7 +247,7 @@ public final class ConfigContext implements InjectableContext {
     }
 
     /** Describes the bean that is being created now, by any thread. */
-    String creating() {
+    public String creating() {
         Round running = round;
         Creation creation = running == null ? null : running.creation();
         return creation == null ? "beans" : Creation.describe(creation.bean);

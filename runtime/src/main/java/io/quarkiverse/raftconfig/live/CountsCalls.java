@@ -25,7 +25,7 @@ public @interface CountsCalls {
         Counter() {
             Creation creation = ConfigContext.ofApplication().creation();
             calls = creation == null ? new Calls() : creation.calls;
-            calls.areCounted();
+            calls.markCounted();
         }
 
         @AroundInvoke

@@ -81,7 +81,7 @@ final class Creation {
     }
 
     /** The instances that it was made from. */
-    Stream<Creation> sources() {
+    Stream<Creation> dependencies() {
         return called.values().stream().flatMap(Optional::stream);
     }
 
@@ -102,10 +102,7 @@ final class Creation {
         return bean.getQualifiers().stream().anyMatch(LiveMappings.Newest.class::isInstance);
     }
 
-    /**
-     * Whether the application itself has given the bean this scope. The others have it from the setting {@code live}, and the
-     * application has started without an instance of them so far.
-     */
+    /** Whether the bean has the annotation. If not, it has the scope from the setting {@code live}, and must not fail the start. */
     static boolean isAnnotated(InjectableBean<?> bean) {
         return bean.getKind() == InjectableBean.Kind.PRODUCER_METHOD
                 || Stream.concat(Stream.of(bean.getBeanClass()), bean.getStereotypes().stream())

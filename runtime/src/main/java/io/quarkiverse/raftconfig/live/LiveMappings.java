@@ -42,11 +42,11 @@ public final class LiveMappings {
     }
 
     /** Creates an instance of that bean. */
-    public static final class OfState implements BeanCreator<Object> {
+    public static final class Current implements BeanCreator<Object> {
         @Override
         public Object create(SyntheticCreationalContext<Object> context) {
             Sources sources = ConfigContext.ofApplication().sources();
-            return sources == null ? ofStart(type(context), prefix(context))
+            return sources == null ? fromStartup(type(context), prefix(context))
                     : sources.values().mapped(type(context), prefix(context));
         }
     }
@@ -60,7 +60,7 @@ public final class LiveMappings {
             Annotated annotated = point.getAnnotated();
             ConfigMapping other = annotated == null ? null : annotated.getAnnotation(ConfigMapping.class);
             if (other != null && !other.prefix().isEmpty() && !other.prefix().equals(prefix(context))) {
-                return ofStart(type, other.prefix());
+                return fromStartup(type, other.prefix());
             }
             Bean<?> into = point.getBean();
             Class<?> scope = into == null ? null : into.getScope();
@@ -71,7 +71,7 @@ public final class LiveMappings {
                 // The instance of this round, which never changes. The bean is created anew with the next one.
                 return ClientProxy.unwrap(proxy);
             }
-            return everywhere || scope == ConfigScoped.class ? proxy : ofStart(type, prefix(context));
+            return everywhere || scope == ConfigScoped.class ? proxy : fromStartup(type, prefix(context));
         }
     }
 
@@ -83,7 +83,7 @@ public final class LiveMappings {
         return (String) Objects.requireNonNull(context.getParams().get(PREFIX));
     }
 
-    private static Object ofStart(Class<?> type, String prefix) {
+    private static Object fromStartup(Class<?> type, String prefix) {
         return ConfigProvider.getConfig().unwrap(SmallRyeConfig.class).getConfigMapping(type, prefix);
     }
 }

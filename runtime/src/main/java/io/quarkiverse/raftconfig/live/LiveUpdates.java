@@ -34,6 +34,8 @@ import io.quarkus.arc.ManagedContext;
 @Singleton
 public class LiveUpdates {
     private static final long THREAD_SECONDS = 5;
+    /** How long the start waits for beans that the application would have started without. */
+    private static final int START_SECONDS_MAX = 10;
 
     private final ConfigContext context = ConfigContext.ofApplication();
     private final List<FollowedSetting<?>> settings = new CopyOnWriteArrayList<>();
@@ -73,12 +75,12 @@ public class LiveUpdates {
      * @param allMappings whether each injected mapping follows, and not only those of {@link ConfigScoped} beans
      */
     public void begin(Sources sources, boolean allMappings) {
-        context.reads(sources);
+        context.useSources(sources);
         Arc.container().select(LiveSettings.class)
                 .forEach(part -> part.all().forEach(it -> settings.add(new FollowedSetting<>(it))));
         followSettings();
         // This also replaces what was created before the configuration was complete.
-        inRequest(() -> context.create(beans(it -> allMappings && Creation.isMapping(it))));
+        inRequest(() -> context.create(beans(it -> allMappings && Creation.isMapping(it)), START_SECONDS_MAX));
     }
 
     /**
@@ -87,14 +89,11 @@ public class LiveUpdates {
      * @throws RuntimeException if a bean with the annotation can't be created
      */
     public void complete() {
-        inRequest(() -> {
-            context.create(beans(it -> !Creation.isMapping(it) && !Creation.isAnnotated(it)));
-            context.require(beans(Creation::isAnnotated));
-        });
+        inRequest(() -> context.start(beans(Creation::isAnnotated), this::catchUp));
         synchronized (this) {
             isFollowing = true;
         }
-        var unused = catchUp();
+        context.create(beans(it -> !Creation.isMapping(it) && !Creation.isAnnotated(it)), START_SECONDS_MAX);
     }
 
     private static List<InjectableBean<?>> beans(Predicate<InjectableBean<?>> which) {

@@ -27,8 +27,8 @@ final class Replaced {
      * @param used the instances that callers get
      */
     List<Creation> takeUnused(Stream<Creation> used) {
-        Set<Creation> needed = Stream.concat(used, all.stream()).flatMap(Creation::sources).collect(Collectors.toSet());
-        return take(it -> it.calls.haveEnded() && !needed.contains(it));
+        Set<Creation> needed = Stream.concat(used, all.stream()).flatMap(Creation::dependencies).collect(Collectors.toSet());
+        return take(it -> it.calls.tick() && !needed.contains(it));
     }
 
     /** Removes some instances, whether they have calls or not. */

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.context.spi.Contextual;
@@ -41,8 +40,7 @@ final class Round {
     private final Map<Contextual<?>, Slot> before;
     private final @Nullable Sources sources;
     private final @Nullable SeenState state;
-    /** Whether to repeat a creation that has failed with the same values. */
-    private final Predicate<Slot.Failed> retries;
+    private final Collection<InjectableBean<?>> wanted;
     private final Map<InjectableBean<?>, Slot> resolved = new ConcurrentHashMap<>();
     private final Set<InjectableBean<?>> resolving = new HashSet<>();
     /** The innermost first. Guarded by this, like the next two. */
@@ -54,25 +52,35 @@ final class Round {
     private record Attempt(Creation creation, boolean isRetry, AtomicInteger seconds) {
     }
 
-    /** @param sources null, like {@code state}, if the configuration is not complete yet */
-    Round(Map<Contextual<?>, Slot> before, @Nullable Sources sources, @Nullable SeenState state,
-            Predicate<Slot.Failed> retries) {
+    /**
+     * @param sources null if the configuration is not complete yet
+     * @param wanted beans that may have no instance yet. It tries to create these even if the same values have just failed
+     */
+    Round(Map<Contextual<?>, Slot> before, @Nullable Sources sources, Collection<InjectableBean<?>> wanted) {
+        this(before, sources, sources == null ? null : sources.newest(), wanted);
+    }
+
+    private Round(Map<Contextual<?>, Slot> before, @Nullable Sources sources, @Nullable SeenState state,
+            Collection<InjectableBean<?>> wanted) {
         this.before = before;
         this.sources = sources;
         this.state = state;
-        this.retries = retries;
+        this.wanted = wanted;
     }
 
     /**
-     * @param more beans that may have no slot yet
      * @return the slots of all beans
      * @throws CancellationException if it was given up
      */
-    Map<Contextual<?>, Slot> run(Collection<InjectableBean<?>> more) {
+    Map<Contextual<?>, Slot> run() {
         thread = Thread.currentThread();
-        more.forEach(this::resolve);
+        wanted.forEach(this::resolve);
         before.keySet().forEach(it -> resolve((InjectableBean<?>) it));
         return new HashMap<>(resolved);
+    }
+
+    Collection<InjectableBean<?>> wanted() {
+        return wanted;
     }
 
     boolean isOnThisThread() {
@@ -133,14 +141,14 @@ final class Round {
             return failed == null ? last : new Slot(used, null);
         }
         boolean isRetry = failed != null && !isOutdated(failed.creation());
-        return failed != null && isRetry && !retries.test(failed) ? last : create(bean, last, isRetry);
+        return failed != null && isRetry && !failed.isDue(used == null && wanted.contains(bean)) ? last : create(bean, last, isRetry);
     }
 
     private boolean isOutdated(Creation creation) {
         if (state != null && (creation.inputs == null || creation.inputs.differIn(state))) {
             return true;
         }
-        // If a bean that it has called now calls it, their order has changed.
+        // If it has called a bean that is being resolved, the dependency is now the other way round.
         return creation.called.entrySet().stream().anyMatch(it -> resolving.contains(it.getKey())
                 || resolve(it.getKey()).instance() != it.getValue().map(Creation::instance).orElse(null));
     }
@@ -169,7 +177,7 @@ final class Round {
     private Slot keep(Creation creation, Slot last, boolean isRetry) {
         Throwable failure = creation.failure();
         if (failure != null) {
-            return last.after(creation, Stale.reason(failure), isRetry);
+            return last.withFailure(creation, Stale.reason(failure), isRetry);
         } else if (last.used() != null) {
             creation.keepEqualMapping(last.used());
         }
@@ -190,10 +198,10 @@ final class Round {
         isGivenUp = true;
         Objects.requireNonNull(thread).interrupt();
         InjectableBean<?> bean = attempt.creation.bean;
-        Round next = new Round(before, sources, state, retries);
+        Round next = new Round(before, sources, state, wanted);
         next.resolved.putAll(resolved);
         next.created.addAll(created);
-        next.resolved.put(bean, before.getOrDefault(bean, Slot.EMPTY).after(attempt.creation,
+        next.resolved.put(bean, before.getOrDefault(bean, Slot.EMPTY).withFailure(attempt.creation,
                 "its creation has not ended within " + (attempt.seconds.get() - 1) + " seconds", attempt.isRetry));
         return next;
     }

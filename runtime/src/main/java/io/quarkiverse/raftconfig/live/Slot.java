@@ -22,8 +22,8 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
      */
     record Failed(Creation creation, Stale stale, int times, AtomicInteger secondsLeft) {
         /** A creation that hangs is not repeated: each attempt would keep a thread. */
-        boolean isDue() {
-            return secondsLeft.get() <= 0 && !creation.isRunning();
+        boolean isDue(boolean isWanted) {
+            return (isWanted || secondsLeft.get() <= 0) && !creation.isRunning();
         }
     }
 
@@ -33,7 +33,7 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
     }
 
     /** @param isRetry whether the same values have failed before */
-    Slot after(Creation failure, String reason, boolean isRetry) {
+    Slot withFailure(Creation failure, String reason, boolean isRetry) {
         Failed before = isRetry ? failed : null;
         int times = before == null ? 1 : before.times + 1;
         return new Slot(used, new Failed(failure,
@@ -51,6 +51,6 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
     RuntimeException missing() {
         Throwable failure = failed == null ? null : failed.creation.failure();
         return failure instanceof RuntimeException its ? its
-                : new CreationException("a @ConfigScoped bean could not be created", failure);
+                : new CreationException("A @ConfigScoped bean has no instance: " + (failed == null ? "it is still being created" : failed.stale), failure);
     }
 }

@@ -29,7 +29,7 @@ public class LiveLifecycle {
             updates.begin(node.sources(), config.follows(Live.MAPPINGS));
             node.liveValues().alsoStale(updates::describeStale);
             node.uses().alsoLive(updates::follows);
-            node.follows(updates::catchUp);
+            node.afterEachChange(updates::catchUp);
         });
     }
 

@@ -338,8 +338,8 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
         return new Sources(Objects.requireNonNull(source), values().state(), liveValues(), application());
     }
 
-    /** @param catchUp brings the application's beans to the newest state, and completes then; called after each change */
-    void follows(Supplier<CompletableFuture<Void>> catchUp) {
+    /** @param catchUp brings the application's beans to the newest state, and completes then */
+    void afterEachChange(Supplier<CompletableFuture<Void>> catchUp) {
         if (values().areAll()) {
             beans = catchUp;
             view.addListener(after -> {

@@ -82,7 +82,7 @@ final class SelfJudgement {
 
         @Override
         public @Nullable String problem(Phase phase) {
-            long stale = values.countStale();
+            long stale = values.countStaleLiveValues();
             if (phase == Phase.BEFORE) {
                 usual = stale;
             }

@@ -45,7 +45,7 @@ public final class Inputs {
         elements.computeIfAbsent(parent, it -> below(it, state));
     }
 
-    /** Whether the work has asked for {@code name}, also in vain. */
+    /** Whether the work has asked for {@code name}, even if it had no value. */
     public boolean include(String name) {
         return values.containsKey(name);
     }

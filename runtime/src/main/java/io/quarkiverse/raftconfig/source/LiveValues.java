@@ -81,7 +81,7 @@ public final class LiveValues {
     }
 
     /** How many live values keep an earlier value, because the present one is invalid. */
-    public long countStale() {
+    public long countStaleLiveValues() {
         return values.values().stream().filter(LiveValue::isStale).count();
     }
 

@@ -138,8 +138,8 @@ class TrialOverlayTest {
     void aValueThatCanNotBeReadMakesALiveValueStale() {
         begin(put("price", "many"));
         assertThat(price.get()).isEqualTo(1);
-        assertThat(values.countStale()).isEqualTo(2);
+        assertThat(values.countStaleLiveValues()).isEqualTo(2);
         end();
-        assertThat(values.countStale()).isZero();
+        assertThat(values.countStaleLiveValues()).isZero();
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 
@@ -84,7 +85,7 @@ class DisabledTest {
     @Test
     void aConfigScopedBeanHasOneInstance() {
         assertThat(bills.days()).isEqualTo(14);
-        assertThat(bills).isInstanceOf(ClientProxy.class);
+        assertThat(((ClientProxy) bills).arc_bean().getScope()).isEqualTo(ApplicationScoped.class);
     }
 
     @Test

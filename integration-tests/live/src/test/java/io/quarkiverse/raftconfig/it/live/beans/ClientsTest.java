@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.it.live.beans;
 
+import io.quarkiverse.raftconfig.live.ConfigContext;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -60,6 +62,7 @@ class ClientsTest {
     @TestHTTPResource("till/pay")
     URI pay;
 
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private BankServer server;
 
     @BeforeEach
@@ -71,6 +74,7 @@ class ClientsTest {
     @AfterEach
     void closeTheBank() {
         Api.removeAll("bank", "till.");
+        updates.catchUp().join();
         server.close();
     }
 
@@ -140,15 +144,30 @@ class ClientsTest {
     }
 
     @Test
+    void anEventLoopDoesNotWaitForAConstructor() {
+        // given a round that can't end
+        store.apply(Changes.put(Map.of("drawer.opening", "1h", "till.debit", "1", "till.credit", "1")));
+        await().atMost(ONE_MINUTE).until(() -> ConfigContext.ofApplication().creating().contains("Drawer"));
+
+        // then calls are answered meanwhile, by the old instances
+        assertThat(payment()).isEqualTo("0 0 /first/echo null");
+
+        Api.removeAll("drawer.");
+        CompletableFuture<Void> corrected = updates.catchUp();
+        await().atMost(ONE_MINUTE).until(() -> {
+            skipSeconds(1);
+            return corrected.isDone();
+        });
+        assertThat(payment()).isEqualTo("1 1 /first/echo null");
+    }
+
+    @Test
     @Tag("thorough")
     void aThousandTransactionsTearNoCallAndLeaveNothingBehind() {
         // given constant calls
-        HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        Supplier<String> payment = () -> http.sendAsync(HttpRequest.newBuilder(pay).build(), BodyHandlers.ofString()).join()
-                .body();
         AtomicBoolean isWriting = new AtomicBoolean(true);
         CompletableFuture<Set<String>> answers = CompletableFuture.supplyAsync(
-                () -> Stream.generate(payment).takeWhile(it -> isWriting.get()).collect(Collectors.toSet()));
+                () -> Stream.generate(this::payment).takeWhile(it -> isWriting.get()).collect(Collectors.toSet()));
 
         // when each transaction changes two values, and each tenth one the address too
         List<WeakReference<Object>> old = new ArrayList<>();
@@ -157,13 +176,13 @@ class ClientsTest {
             old.add(new WeakReference<>(ClientProxy.unwrap(bank)));
             Changes changes = Changes.put(Map.of("till.debit", "" + i, "till.credit", "" + i));
             store.apply(i % 10 == 0 ? changes.put(URL, server.address("b" + i / 10)) : changes);
-            updates.catchUp().join();
         }
+        updates.catchUp().join();
         isWriting.set(false);
 
         // then each call has both values of one transaction, and none has failed
         assertThat(answers.join()).hasSizeGreaterThan(1).allMatch(it -> it.matches("(\\d+) \\1 /\\w+/echo null"));
-        assertThat(payment.get()).isEqualTo("1000 1000 /b100/echo null");
+        assertThat(payment()).isEqualTo("1000 1000 /b100/echo null");
 
         // and the old instances, their connections and the threads that have created them go away
         write(URL, server.address("last"));
@@ -175,6 +194,10 @@ class ClientsTest {
             assertThat(Thread.getAllStackTraces().keySet()).extracting(Thread::getName)
                     .doesNotContain("raft-config-beans", "raft-config-live");
         });
+    }
+
+    private String payment() {
+        return http.sendAsync(HttpRequest.newBuilder(pay).build(), BodyHandlers.ofString()).join().body();
     }
 
     private String echo() {

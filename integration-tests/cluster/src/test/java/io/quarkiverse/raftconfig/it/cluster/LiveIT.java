@@ -1,5 +1,9 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
 import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.directory;
 import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.required;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,16 +21,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three replicas and a follower with a {@code @ConfigScoped} bean whose constructor throws, hangs or is slow. */
+/** Three replicas and a follower with a {@code @ConfigScoped} bean whose constructor throws, hangs or is slow, and with a REST client. */
 @Tag("thorough")
-class ConstructorsIT {
+class LiveIT {
     private static final String OPENING = "drawer.opening";
+    private static final String BANK = "quarkus.rest-client.bank.url";
     private static final String THROWS = "-1s";
     private static final String HANGS = "1h";
 
     private final Path app = Path.of(required("cluster.live"));
-    private final Cluster cluster = Cluster.of(app, directory(ConstructorsIT.class), Cluster.SMALL_JVM, 3);
-    private final Followers followers = new Followers(cluster, directory(ConstructorsIT.class), Cluster.SMALL_JVM);
+    private final Cluster cluster = Cluster.of(app, directory(LiveIT.class), Cluster.SMALL_JVM, 3);
+    private final Followers followers = new Followers(cluster, directory(LiveIT.class), Cluster.SMALL_JVM);
     private final List<Replica> all = new ArrayList<>(cluster.replicas());
     private final Replica writer = all.get(0);
 
@@ -69,7 +74,8 @@ class ConstructorsIT {
         // when such values are written without a trial, then each instance serves with the old one, and says so
         Api.write(writer, OPENING, THROWS);
         awaitEverywhere("500", 1);
-        Api.write(writer, OPENING, HANGS);
+        Api.write(writer, OPENING, "2h");
+        await().atMost(Cluster.START_TIMEOUT).until(() -> all.stream().allMatch(it -> it.logTail(20).contains("opens in PT2H")));
         all.forEach(it -> assertThat(it.get("/drawer").body()).isEqualTo("500"));
 
         // and the correction arrives, though it is slow and the former constructor still hangs
@@ -78,6 +84,31 @@ class ConstructorsIT {
         for (Replica replica : all) {
             assertThat(Files.readString(replica.log())).doesNotContain("a drawer can't open");
         }
+    }
+
+    @Test
+    void aWrongAddressOfAClientReachesOneReplica() {
+        // given payments at each replica
+        try (PaymentService bank = new PaymentService()) {
+            Api.write(writer, BANK, bank.good());
+            await().atMost(Cluster.START_TIMEOUT).until(() -> failing().isEmpty());
+
+            // when an address is tried at which there is no bank
+            CompletableFuture<Reply> trial = CompletableFuture.supplyAsync(() -> Api.tryOut(writer, Map.of(BANK, bank.wrong())));
+            Set<Replica> harmed = new HashSet<>();
+            while (!trial.isDone()) {
+                harmed.addAll(failing());
+            }
+
+            // then only one has failed payments, and the address is not stored
+            assertThat(trial.join().status()).as(trial.join().body()).isEqualTo(422);
+            assertThat(harmed).hasSize(1);
+            await().atMost(Cluster.START_TIMEOUT).until(() -> failing().isEmpty());
+        }
+    }
+
+    private List<Replica> failing() {
+        return all.stream().filter(it -> !it.get("/till/pay").isSuccess()).toList();
     }
 
     private void awaitEverywhere(String millis, int stale) {
