@@ -1,8 +1,5 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.schema.DeclaredSettings;
-import io.quarkiverse.raftconfig.source.LiveValues;
-
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.lang.reflect.Field;
@@ -49,6 +46,7 @@ import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
 import io.quarkiverse.raftconfig.schema.Declaration;
+import io.quarkiverse.raftconfig.schema.DeclaredSettings;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.ImaginedConfig;
 import io.quarkiverse.raftconfig.schema.NextStart;
@@ -61,6 +59,7 @@ import io.quarkiverse.raftconfig.secrets.Encryption;
 import io.quarkiverse.raftconfig.secrets.Keyring;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.source.Forms;
+import io.quarkiverse.raftconfig.source.LiveValues;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.source.Shadows;
@@ -112,7 +111,8 @@ public final class WiredNode {
     public WiredNode(Node node, Loop loop, Deployment deployment) {
         this.node = node;
         this.loop = loop;
-        NameRules names = new NameRules(deployment.protectedNames(), NameRules.SECRET, deployment.tried(), deployment.approved());
+        NameRules names = new NameRules(deployment.protectedNames(), NameRules.SECRET, deployment.tried(),
+                deployment.approved());
         encryption = new Encryption(id(), KEYS, names, Map::of);
         shown = new ShownState(node, encryption, loop::execute);
         Schema schema = schema(deployment.declared());
@@ -133,7 +133,8 @@ public final class WiredNode {
         client = new ConfigClient(node, new WriteRules(WriteLimits.DEFAULTS, new Declared(values, start), encryption),
                 new OnLoop(loop::execute), 100);
         api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), schema, values, uses, oldValues,
-                new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY), new Shadows(config, source), WatchTimes.DEFAULTS,
+                new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY),
+                new Shadows(config, source), WatchTimes.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true), new DiskSpace(null),
                 new ExtensionVersion("test"));
         node.runs(new Running(new ApplicationHere(new Build(deployment.name(), schema.fingerprint()), uses, Set.of(PROFILE),

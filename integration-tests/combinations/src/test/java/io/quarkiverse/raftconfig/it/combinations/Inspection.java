@@ -99,7 +99,8 @@ record Inspection(Installation installation, Name name) {
 
     /** Those that are stored now. If their form changes, this fails: then the search for them would find nothing. */
     private static List<String> internalNames(WiredNode node) {
-        List<String> names = node.stored().keySet().stream().filter(it -> !it.matches("(%prod\\.)?(shop|quarkus)\\..*")).toList();
+        List<String> names = node.stored().keySet().stream().filter(it -> !it.matches("(%prod\\.)?(shop|quarkus)\\..*"))
+                .toList();
         assertThat(names).allMatch(INTERNAL.asPredicate());
         return names;
     }

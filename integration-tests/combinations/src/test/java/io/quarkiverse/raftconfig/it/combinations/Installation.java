@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
-import org.jspecify.annotations.Nullable;
-import io.quarkiverse.raftconfig.schema.Trait;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -18,6 +16,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
@@ -170,14 +170,16 @@ final class Installation {
         return new Deployment(application,
                 Stream.concat(more.stream(),
                         Stream.concat(names.stream(), Stream.of(OTHER_NAME)).map(it -> declaration(it, type, application))
-.filter(it -> isLive || !it.has(Trait.SETTING))).toList(),
+                                .filter(it -> isLive || !it.has(Trait.SETTING)))
+                        .toList(),
                 names.stream().collect(Collectors.toMap(it -> it, it -> DEPLOYED_VALUE)),
                 safeguard == Safeguard.TRIED ? listed : List.of(), safeguard == Safeguard.APPROVED ? listed : List.of(),
                 isLive ? null : protectedOnMembers);
     }
 
     private static Declaration declaration(String name, Class<?> type, String application) {
-        Declaration declared = new Declaration(name.replace("[1]", "[*]"), ValueType.of(type), false, true, application, "field",
+        Declaration declared = new Declaration(name.replace("[1]", "[*]"), ValueType.of(type), false, true, application,
+                "field",
                 false, null, List.of());
         return name.equals(Name.OF_REST_CLIENT.written) || name.equals(OTHER_NAME) ? declared.with(Trait.SETTING) : declared;
     }

@@ -65,7 +65,8 @@ class MembersWithoutSettingTest {
         assertThat(with.leader().config().getValue(NAME, String.class)).isEqualTo("5");
         Installation without = installation.emptyOne();
         without.restartWithoutLive(null);
-        Answer refusal = without.send(without.leader(), new Exchange("POST", "restore").body("application/octet-stream", backup));
+        Answer refusal = without.send(without.leader(),
+                new Exchange("POST", "restore").body("application/octet-stream", backup));
         assertThat(refusal.status()).isEqualTo(422);
         assertThat(refusal.toString()).contains(NAME);
     }

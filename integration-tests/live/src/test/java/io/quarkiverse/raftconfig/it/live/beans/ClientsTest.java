@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.it.live.beans;
 
-import io.quarkiverse.raftconfig.live.ConfigContext;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.it.live.Api;
+import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.test.common.http.TestHTTPResource;
