@@ -233,6 +233,48 @@ class KubernetesIT {
         }
     }
 
+    /** "Restart for new values" of docs/kubernetes.md. */
+    @Test
+    void onlyThePodsWithOldValuesAreRestarted() throws IOException {
+        String commands = Files.readString(OPERATIONS.resolveSibling("kubernetes.md"))
+                .replaceFirst("(?s).*## Restart for new values.*?```shell\n(.*?)```.*", "$1");
+
+        // given a new value that needs a restart, and a member that is down
+        shop.put("seller.name", "Mugs");
+        shop.kubectl("cordon", "test");
+        shop.deleteByForce("shop-1");
+        await().atMost(OUTAGE).until(() -> !uids().contains(""));
+        List<String> before = uids();
+
+        // when the commands run, then they restart nothing: the majority would be lost
+        shop.shell(commands);
+        assertThat(uids()).isEqualTo(before);
+
+        // when that member has started with the new value, and they run again
+        shop.kubectl("uncordon", "test");
+        shop.awaitPods(3);
+        shop.replaced("shop-1", () -> shop.kubectl("delete", "pod", "shop-1"));
+        shop.awaitConnected("shop-0", "shop-1", "shop-2");
+        String current = uids().get(1);
+        try (ServiceWrites writes = shop.writes()) {
+            writes.during("restart for new values", () -> shop.shell(commands));
+            writes.assertNothingLost(shop::written);
+        }
+
+        // then just the others have restarted
+        List<String> after = uids();
+        assertThat(after).contains(current).doesNotContainAnyElementsOf(before);
+
+        // and none needs another restart
+        shop.awaitConnected("shop-0", "shop-1", "shop-2");
+        shop.shell(commands);
+        assertThat(uids()).isEqualTo(after);
+    }
+
+    private static List<String> uids() {
+        return Stream.of("shop-0", "shop-1", "shop-2").map(it -> shop.pod(it, ".metadata.uid")).toList();
+    }
+
     @Test
     void anUpdateWithAWrongSecretStopsAtTheFirstPod() {
         List<String> others = Stream.of("shop-0", "shop-1").map(it -> shop.pod(it, ".metadata.uid")).toList();

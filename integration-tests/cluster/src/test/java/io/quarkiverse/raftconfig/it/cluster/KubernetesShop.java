@@ -126,6 +126,15 @@ final class KubernetesShop {
         awaitReady();
     }
 
+    /** Runs commands of the documentation, which find the HTTP API at {@code $API}. Ignores whether they succeed. */
+    void shell(String commands) {
+        System.out.print(kubernetes.run("sh", "-c", """
+                API=http://%s/raft-config/v1
+                kubectl() { command kubectl --namespace=%s "$@"; }
+                %s
+                true""".formatted(service(), namespace, commands)));
+    }
+
     /** {@code kill -9} of the process in the container. */
     void killProcess(String pod) {
         String container = pod(pod, ".status.containerStatuses[0].containerID").replace("containerd://", "");
@@ -138,6 +147,16 @@ final class KubernetesShop {
             assertThat(members.getList("committed.members.findAll { it.voter }")).hasSize(voters);
             assertThat(members.getList("committed.members.findAll { !it.voter }")).hasSize(learners);
         });
+    }
+
+    /** A pod is ready when it has reached the leader. Its connections to the others may take longer. */
+    void awaitConnected(String... pods) {
+        for (String from : pods) {
+            for (String to : pods) {
+                String status = "http://" + pod(from, ".status.podIP") + ":8080" + API + "nodes/" + to + "/status";
+                Awaitility.await().atMost(PATIENCE).untilAsserted(() -> curl(status));
+            }
+        }
     }
 
     void scale(int replicas) {
