@@ -56,11 +56,21 @@ class DeploymentIT {
             awaitAll(shop, "Your orders, 10 % off");
             assertThat(Api.injectedBanner(shop.get(0))).isEqualTo("Welcome");
 
-            // when there are twenty, then so do they, and a change reaches all
+            // when a value changes that they keep in a field, then the members count them until they have restarted
+            Api.write(shop.get(0), "orders.title", "My orders");
+            awaitOldTitles(shop, 2);
+            orders.get(0).stop();
+            orders.get(0).start();
+            awaitAll(shop, "Your orders, 10 % off");
+            awaitOldTitles(shop, 1);
+            assertThat(orders).extracting(it -> it.get("/orders/title").body()).containsExactly("My orders", "Orders");
+
+            // when there are twenty, then they read both too, and a change reaches all
             scale(MANY, environment, pods.jvmOptions());
             awaitAll(shop, "Your orders, 10 % off");
             Api.write(shop.get(1), "shop.discount-percent", "20");
             awaitAll(shop, "Your orders, 20 % off");
+            awaitOldTitles(shop, 1);
 
             // when there are two again, then the others leave nothing behind
             scale(FEW, environment, pods.jvmOptions());
@@ -117,6 +127,16 @@ class DeploymentIT {
         Awaitility.await().atMost(SOON).untilAsserted(() -> {
             assertThat(orders).allSatisfy(it -> assertThat(it.get("/orders").body()).isEqualTo(read));
             assertThat(shop.stream().mapToInt(DeploymentIT::followers).sum()).isEqualTo(orders.size());
+        });
+    }
+
+    /** Until the status of the members, and their effective values, show so many followers with the old title. */
+    private static void awaitOldTitles(List<Replica> shop, int count) {
+        Awaitility.await().atMost(SOON).untilAsserted(() -> {
+            assertThat(shop.stream().mapToInt(it -> it.status().json().at("/followers/restartPending").asInt()).sum())
+                    .isEqualTo(count);
+            assertThat(shop.stream().map(it -> it.get("/raft-config/v1/nodes/" + it.id() + "/effective?prefix=orders.title"))
+                    .mapToInt(it -> it.json().at("/restartPending/0/followers").asInt()).sum()).isEqualTo(count);
         });
     }
 

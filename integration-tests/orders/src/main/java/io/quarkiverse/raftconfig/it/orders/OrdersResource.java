@@ -13,16 +13,26 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 public class OrdersResource {
     private final Supplier<String> banner;
     private final Supplier<Integer> discountPercent;
+    private final String title;
 
     @Inject
     OrdersResource(@ConfigProperty(name = "shop.banner", defaultValue = "") Supplier<String> banner,
-            @ConfigProperty(name = "shop.discount-percent", defaultValue = "0") Supplier<Integer> discountPercent) {
+            @ConfigProperty(name = "shop.discount-percent", defaultValue = "0") Supplier<Integer> discountPercent,
+            @ConfigProperty(name = "orders.title", defaultValue = "Orders") String title) {
         this.banner = banner;
         this.discountPercent = discountPercent;
+        this.title = title;
     }
 
     @GET
     public String orders() {
         return banner.get() + ", " + discountPercent.get() + " % off";
+    }
+
+    /** Keeps its value until a restart. */
+    @GET
+    @Path("title")
+    public String title() {
+        return title;
     }
 }
