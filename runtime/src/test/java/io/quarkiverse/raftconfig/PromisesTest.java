@@ -216,7 +216,7 @@ class PromisesTest {
 
     private void addSettings(String prefix, Class<?> group) {
         for (Method method : group.getDeclaredMethods()) {
-            if (Modifier.isStatic(method.getModifiers()) || method.isSynthetic()) {
+            if (Modifier.isStatic(method.getModifiers()) || method.isSynthetic() || method.isDefault()) {
                 continue;
             }
             WithName named = method.getAnnotation(WithName.class);

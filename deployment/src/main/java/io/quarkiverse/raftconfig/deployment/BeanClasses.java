@@ -78,8 +78,7 @@ final class BeanClasses {
             return scopes.equals(List.of(DotNames.APPLICATION_SCOPED)) || scopes.equals(List.of(DotNames.SINGLETON));
         }
         // The default scope of a REST resource.
-        return supertypes(type).anyMatch(it -> it.hasDeclaredAnnotation(PATH))
-                && supertypes(type).flatMap(it -> it.declaredAnnotations().stream()).map(AnnotationInstance::name)
+        return isResource(type) && supertypes(type).flatMap(it -> it.declaredAnnotations().stream()).map(AnnotationInstance::name)
                         .noneMatch(it -> state.givesScope(it) || it.withoutPackagePrefix().equals("RegisterRestClient"));
     }
 
@@ -143,24 +142,30 @@ final class BeanClasses {
                 .flatMap(it -> it);
     }
 
+    private boolean isResource(ClassInfo type) {
+        return supertypes(type).anyMatch(it -> it.hasDeclaredAnnotation(PATH));
+    }
+
+    /** A proxy has another class, and no values in its fields. Quarkus REST needs neither, but other code may. */
     private @Nullable String whyItCanHaveNoProxy(ClassInfo type, List<ClassInfo> classes) {
         MethodInfo inherited = classes.size() < 2 ? null : classes.get(1).method("<init>");
-        if (type.isRecord() || type.isSealed()
+        if (!isResource(type) || type.hasDeclaredAnnotation(DotNames.NAMED)) {
+            return "it is a singleton, whose users may rely on having no proxy";
+        } else if (type.isRecord() || type.isSealed()
                 || (classes.size() > 1 && (inherited == null || Modifier.isPrivate(inherited.flags())))) {
             return "it is a singleton that can't have a proxy";
         }
-        // Of a REST resource, Quarkus REST only calls methods.
-        boolean isUsedElsewhere = index.getKnownUsers(type.name()).stream().anyMatch(it -> !isInside(it, type));
-        return !isUsedElsewhere ? null
-                : classes.stream().flatMap(it -> it.fields().stream())
-                        .filter(it -> !Modifier.isPrivate(it.flags()) && !Modifier.isStatic(it.flags())).findFirst()
-                        .map(it -> "it is a singleton, and other classes may read its field " + it.name()
-                                + ", which a proxy would not have")
-                        .orElse(null);
+        return classes.stream().filter(this::isInjected).flatMap(it -> it.fields().stream())
+                .filter(it -> !Modifier.isPrivate(it.flags()) && !Modifier.isStatic(it.flags())).findFirst()
+                .map(it -> "it is a singleton, and other classes may read its field " + it.name() + ", which a proxy would not have")
+                .orElse(null);
     }
 
-    private static boolean isInside(ClassInfo user, ClassInfo type) {
-        return user.name().equals(type.name()) || user.name().toString().startsWith(type.name() + "$");
+    private boolean isInjected(ClassInfo type) {
+        return index.getKnownClasses().stream()
+                .flatMap(user -> Stream.concat(user.fields().stream().map(FieldInfo::type),
+                        user.methods().stream().flatMap(it -> it.parameterTypes().stream())))
+                .anyMatch(it -> it.toString().contains(type.name().toString()));
     }
 
     /** The class itself first. */

@@ -11,6 +11,9 @@ import org.jboss.jandex.AnnotationTransformation;
 import org.jboss.jandex.AnnotationTransformation.TransformationContext;
 import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.DotName;
+import org.jboss.jandex.IndexView;
+import org.jboss.jandex.MethodInfo;
+import org.jboss.jandex.Type;
 import org.jboss.logging.Logger;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
@@ -38,7 +41,7 @@ import io.quarkus.deployment.builditem.nativeimage.ServiceProviderBuildItem;
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class LiveBeansProcessor {
     private static final Logger LOG = Logger.getLogger(LiveBeansProcessor.class);
-    private static final DotName REST_CLIENT = DotName.createSimple("org.eclipse.microprofile.rest.client.inject.RestClient");
+    static final DotName REST_CLIENT = DotName.createSimple("org.eclipse.microprofile.rest.client.inject.RestClient");
     private static final String LISTENER = "org.eclipse.microprofile.rest.client.spi.RestClientListener";
     /** By its name: this class can't be loaded without the extension. */
     private static final String CLIENTS = "io.quarkiverse.raftconfig.platform.LiveRestClients";
@@ -83,7 +86,7 @@ public final class LiveBeansProcessor {
                 lines.add(type.name() + "#" + bean.getTarget().orElseThrow().asMethod().name() + "(): it is a producer");
             } else if (bean.isClassBean() && classes.hasPlainProperty(type)) {
                 lines.add(type.name() + ": " + Objects.requireNonNullElse(classes.whyItMustStay(type, hasProxy),
-                        "it has no scope annotation of its own"));
+                        "it has its scope from a stereotype, a superclass or another extension"));
             }
         }
         if (!lines.isEmpty()) {
@@ -103,8 +106,9 @@ public final class LiveBeansProcessor {
         transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()
                 .when(it -> it.hasAnnotation(REST_CLIENT)
                         && (it.hasAnnotation(DotNames.APPLICATION_SCOPED) || it.hasAnnotation(DotNames.SINGLETON))
-                        && index.getIndex().getClassByName(it.declaration().asClass().name()) == null)
-                .transform(it -> {
+                        && index.getIndex().getClassByName(it.declaration().asClass().name()) == null
+ && !hasSubResource(it.declaration().asClass(), index.getComputingIndex()))
+ .transform(it -> {
                     changeScope(it);
                     it.add(CountsCalls.class);
                 })));
@@ -113,5 +117,13 @@ public final class LiveBeansProcessor {
         resources.produce(
                 new GeneratedResourceBuildItem("META-INF/services/" + LISTENER, CLIENTS.getBytes(StandardCharsets.UTF_8)));
         services.produce(new ServiceProviderBuildItem(LISTENER, CLIENTS));
+    }
+
+    /** A caller may keep a sub-resource for good. It would fail when its client is closed. */
+    private static boolean hasSubResource(ClassInfo client, IndexView index) {
+        return client.methods().stream().map(MethodInfo::returnType).filter(it -> it.kind() == Type.Kind.CLASS || it.kind() == Type.Kind.PARAMETERIZED_TYPE)
+.map(it -> index.getClassByName(it.name()))
+                .anyMatch(it -> it != null && it.isInterface() && it.annotations().stream()
+                        .anyMatch(annotation -> annotation.name().toString().startsWith("jakarta.ws.rs.")));
     }
 }

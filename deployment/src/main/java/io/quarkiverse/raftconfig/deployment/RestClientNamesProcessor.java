@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 
 import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.ClassInfo;
-import org.jboss.jandex.DotName;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.name.Name;
@@ -18,14 +17,10 @@ import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 
-/**
- * The names of the settings of REST clients that follow changes, as {@code AbstractRestClientConfigBuilder} of Quarkus has
- * them.
- */
+/** The names of the live settings of REST clients, as {@code AbstractRestClientConfigBuilder} of Quarkus has them. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class RestClientNamesProcessor {
 
-    private static final DotName QUALIFIER = DotName.createSimple("org.eclipse.microprofile.rest.client.inject.RestClient");
     private static final String PREFIX = "quarkus.rest-client.";
     private static final String MICROPROFILE = "/mp-rest/";
 
@@ -36,7 +31,7 @@ public final class RestClientNamesProcessor {
         if (!config.follows(RaftConfigBuildTimeConfig.Live.REST_CLIENTS)) {
             return List.of();
         }
-        return beans.getContext().beans().classBeans().withScope(ConfigScoped.class).withQualifier(QUALIFIER).stream()
+        return beans.getContext().beans().classBeans().withScope(ConfigScoped.class).withQualifier(LiveBeansProcessor.REST_CLIENT).stream()
                 .flatMap(bean -> bean.getImplClazz().interfaceNames().stream()).distinct()
                 .map(index.getIndex()::getClassByName).filter(Objects::nonNull)
                 .filter(it -> it.hasDeclaredAnnotation(RestClientDeclarations.REGISTERED))
@@ -61,7 +56,7 @@ public final class RestClientNamesProcessor {
                             names("connect-timeout", "connectTimeout")),
                     setting("read-timeout", Long.class, List.of(PREFIX + "read-timeout"), names("read-timeout", "readTimeout")),
                     setting("headers", String.class, List.of(PREFIX + "headers.*"),
-                            Stream.concat(ofQuarkus("headers.*"), Stream.of(type + MICROPROFILE + "headers.*"))));
+                            ofQuarkus("headers.*")));
         }
 
         private SettingBuildItem setting(String member, Class<?> value, List<String> defaults, Stream<String> names) {

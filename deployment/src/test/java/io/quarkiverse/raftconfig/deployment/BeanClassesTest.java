@@ -12,6 +12,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.Path;
 
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -68,7 +69,8 @@ class BeanClassesTest {
     }
 
     @Test
-    void aSingletonWhoseFieldsOthersReadCannotHaveAProxy() {
+    void aSingletonGetsAProxyOnlyIfItIsAResourceWhoseFieldsNobodyReads() {
+        assertThat(why(Stateless.class, false)).contains("may rely on having no proxy");
         assertThat(why(Settings.class, false)).contains("other classes may read its field limit");
         assertThat(why(Settings.class, true)).isNull();
     }
@@ -102,11 +104,13 @@ class BeanClassesTest {
         }
     }
 
+    @Path("own")
     static class OwnFieldOnly {
         @ConfigProperty(name = "a")
         String greeting;
     }
 
+    @Path("settings")
     static class Settings {
         @ConfigProperty(name = "limit")
         int limit;

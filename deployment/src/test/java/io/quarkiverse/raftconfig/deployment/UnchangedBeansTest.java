@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.logging.LogRecord;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
+import io.quarkus.arc.ClientProxy;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
@@ -44,6 +45,8 @@ class UnchangedBeansTest {
     OldValues oldValues;
     @Inject
     Greeter greeter;
+    @Inject
+    Instance<Greeter> greeters;
     @Inject
     Counter counter;
     @Inject
@@ -92,6 +95,10 @@ class UnchangedBeansTest {
         write(Changes.none().put("unfinished.key", "k"));
 
         assertThat(unfinished.key()).isEqualTo("k");
+
+        // and when the value ends, for instance with a trial, then the instance does not outlive it
+        write(Changes.none().remove("unfinished.key"));
+        assertThatThrownBy(unfinished::key).hasMessage("no key");
     }
 
     @Test
@@ -101,6 +108,16 @@ class UnchangedBeansTest {
         OnOtherService.isUp = true;
 
         assertThat(dependent.name()).isEqualTo("other");
+    }
+
+    /** Some applications refresh a bean in this way. */
+    @Test
+    void aBeanThatIsDestroyedGetsANewInstance() {
+        Object before = ClientProxy.unwrap(greeter);
+
+        greeters.destroy(greeters.get());
+
+        assertThat(ClientProxy.unwrap(greeter)).isNotSameAs(before);
     }
 
     private void write(Changes changes) {
@@ -142,7 +159,7 @@ class UnchangedBeansTest {
         Optional<List<String>> carriers();
     }
 
-    @Singleton
+    @ApplicationScoped
     public static class Promise {
         private final String text;
 

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.live;
 
+import java.util.function.Supplier;
+
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,10 +36,21 @@ final class Calls {
         }
     };
 
+    private final Supplier<@Nullable Object> current;
     private final AtomicInteger open = new AtomicInteger();
     private volatile boolean areCounted;
     private volatile boolean isUnsure;
     private volatile int quietSeconds;
+    private volatile boolean isDestroyed;
+
+    /** @param current returns the instance that callers get now */
+    Calls(Supplier<@Nullable Object> current) {
+        this.current = current;
+    }
+
+    void markDestroyed() {
+        isDestroyed = true;
+    }
 
     void markCounted() {
         areCounted = true;
@@ -48,14 +61,15 @@ final class Calls {
         open.incrementAndGet();
         try {
             Object result = call.proceed();
-            return result == null ? null : watched(result, call.getMethod().getReturnType());
+            return result == null ? null : watched(result, call);
         } finally {
             end();
         }
     }
 
     /** An asynchronous call is in progress until its result is complete. */
-    private Object watched(Object result, Class<?> declared) {
+    private Object watched(Object result, InvocationContext call) {
+        Class<?> declared = call.getMethod().getReturnType();
         if (declared == CompletionStage.class || declared == CompletableFuture.class) {
             open.incrementAndGet();
             var unused = ((CompletionStage<?>) result).whenComplete((value, failure) -> end());
@@ -66,16 +80,36 @@ final class Calls {
         isUnsure = true;
         if (declared == Uni.class) {
             return Uni.createFrom().deferred(() -> {
+                if (isDestroyed) {
+                    return (Uni<?>) repeated(call);
+                }
                 open.incrementAndGet();
                 return ((Uni<?>) result).onTermination().invoke(this::end);
             });
         } else if (declared == Multi.class && !isOfQuarkusRest(result)) {
             return Multi.createFrom().deferred(() -> {
+                if (isDestroyed) {
+                    return (Multi<?>) repeated(call);
+                }
                 open.incrementAndGet();
                 return ((Multi<?>) result).onTermination().invoke(this::end);
             });
         }
         return declared == InputStream.class ? new Body((InputStream) result) : result;
+    }
+
+    /** A caller may keep a {@code Uni} or {@code Multi}, and subscribe to it at any time. Then the current instance serves it. */
+    private Object repeated(InvocationContext call) {
+        Object instance = current.get();
+        if (instance == null || instance == call.getTarget()) {
+            throw new IllegalStateException("the application has stopped");
+        }
+        try {
+            call.getMethod().setAccessible(true);
+            return call.getMethod().invoke(instance, call.getParameters());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("calling " + call.getMethod(), e);
+        }
     }
 
     /** A {@code RestMulti} has the status and the headers of a response. Another {@code Multi} around it would hide them. */

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.context.spi.Contextual;
@@ -47,7 +46,7 @@ public final class ConfigContext implements InjectableContext {
     private volatile @Nullable Round round;
     private volatile boolean isInBackground;
     
-    private volatile @Nullable Sources sources;
+    private volatile @Nullable RunningConfig sources;
     /** Begins a round in the background. Null during the start: then rounds run on the threads of their callers. */
     private volatile @Nullable Supplier<CompletableFuture<Void>> background;
     /** Beans without an instance, which the next round in the background tries to create. */
@@ -94,12 +93,12 @@ public final class ConfigContext implements InjectableContext {
     }
 
     /** From now on, what a creation reads is recorded. */
-    void useSources(Sources its) {
+    void useSources(RunningConfig its) {
         sources = its;
     }
 
     /** Null until the configuration is complete. */
-    public @Nullable Sources sources() {
+    public @Nullable RunningConfig sources() {
         return sources;
     }
 
@@ -165,7 +164,7 @@ public final class ConfigContext implements InjectableContext {
      * @return false if the round was given up
      */
     boolean follow(@Nullable Round begun) {
-        Sources from = Objects.requireNonNull(sources);
+        RunningConfig from = Objects.requireNonNull(sources);
         if (begun == null) {
             turn.acquireUninterruptibly();
         }
@@ -253,22 +252,23 @@ public final class ConfigContext implements InjectableContext {
         return creation == null ? "beans" : Creation.describe(creation.bean);
     }
 
-    /** Destroys all instances of some beans, each before those that it was made from. */
-    void destroy(Predicate<InjectableBean<?>> beans) {
-        Predicate<Creation> which = it -> beans.test(it.bean);
-        Stream.concat(used().filter(which), replaced.take(which).stream())
-                .sorted(Comparator.comparing(Creation::order).reversed())
+    /** Destroys each instance before those that it was made from. */
+    @Override
+    public void destroy() {
+        Stream.concat(used(), replaced.take(it -> true).stream()).sorted(Comparator.comparing(Creation::order).reversed())
                 .forEach(Creation::destroy);
     }
 
-    @Override
-    public void destroy() {
-        throw new UnsupportedOperationException("the scope @ConfigScoped ends with the application");
-    }
-
+    /** Returns when the bean has a new instance, or has failed to get one. The old one is destroyed as after a change. */
     @Override
     public void destroy(Contextual<?> bean) {
-        throw new UnsupportedOperationException("only a change of the configuration replaces a @ConfigScoped instance");
+        Creation used = slots.getOrDefault(bean, Slot.EMPTY).used();
+        if (used != null) {
+            used.isDiscarded = true;
+            if (creation() == null) {
+                create(List.of(used.bean), WAIT_SECONDS_MAX);
+            }
+        }
     }
 
     @Override

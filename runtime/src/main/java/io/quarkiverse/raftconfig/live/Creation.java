@@ -27,16 +27,21 @@ final class Creation {
     final @Nullable Inputs inputs;
     /** The instances of this scope that it has called; empty for a bean that had none. */
     final Map<InjectableBean<?>, Optional<Creation>> called = new ConcurrentHashMap<>();
-    final Calls calls = new Calls();
+    final Calls calls;
     private final CreationalContext<Object> dependents;
     private volatile @Nullable Object instance;
     private volatile @Nullable Throwable failure;
     private volatile long order;
+    /** Set if the application has asked for a new instance. */
+    volatile boolean isDiscarded;
+    /** For the first instance of a bean and its successors, the creation that had failed before. */
+    volatile @Nullable Creation failedBefore;
 
     @SuppressWarnings("unchecked")
     Creation(InjectableBean<?> bean, @Nullable Inputs inputs) {
         this.bean = (InjectableBean<Object>) bean;
         this.inputs = inputs;
+        this.calls = new Calls(() -> ConfigContext.ofApplication().get(bean));
         this.dependents = Arc.container().beanManager().createCreationalContext(this.bean);
     }
 
@@ -86,6 +91,7 @@ final class Creation {
     }
 
     void destroy() {
+        calls.markDestroyed();
         Object its = instance;
         try {
             if (its == null) {

@@ -28,7 +28,7 @@ final class FollowedSetting<T> {
         try {
             T value = now.record(state, setting.reader());
             if (!Objects.equals(value, used)) {
-                setting.user().accept(value);
+                setting.applier().accept(value);
                 used = value;
             }
             stale = null;

@@ -45,7 +45,7 @@ public final class LiveMappings {
     public static final class Current implements BeanCreator<Object> {
         @Override
         public Object create(SyntheticCreationalContext<Object> context) {
-            Sources sources = ConfigContext.ofApplication().sources();
+            RunningConfig sources = ConfigContext.ofApplication().sources();
             return sources == null ? fromStartup(type(context), prefix(context))
                     : sources.values().mapped(type(context), prefix(context));
         }

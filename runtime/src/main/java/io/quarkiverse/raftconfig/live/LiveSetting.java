@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  * @param owner that object, for people: {@code the cache prices}
  * @param reader reads the application's configuration, and changes nothing. It runs at the start, and after each change of
  *        what it has read
- * @param user gets each result that differs from the last one. It must not block
+ * @param applier gets each result that differs from the last one. It must not block
  */
-public record LiveSetting<T>(String owner, Supplier<T> reader, Consumer<T> user) {
+public record LiveSetting<T>(String owner, Supplier<T> reader, Consumer<T> applier) {
 }

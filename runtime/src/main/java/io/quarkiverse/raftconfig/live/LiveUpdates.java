@@ -65,7 +65,7 @@ public class LiveUpdates {
         return thread;
     }
 
-    private Sources sources() {
+    private RunningConfig sources() {
         return Objects.requireNonNull(context.sources());
     }
 
@@ -74,10 +74,10 @@ public class LiveUpdates {
      *
      * @param allMappings whether each injected mapping follows, and not only those of {@link ConfigScoped} beans
      */
-    public void begin(Sources sources, boolean allMappings) {
+    public void begin(RunningConfig sources, boolean allMappings) {
         context.useSources(sources);
-        Arc.container().select(LiveSettings.class)
-                .forEach(part -> part.all().forEach(it -> settings.add(new FollowedSetting<>(it))));
+        Arc.container().select(LiveExtension.class)
+                .forEach(part -> part.start().forEach(it -> settings.add(new FollowedSetting<>(it))));
         followSettings();
         // This also replaces what was created before the configuration was complete.
         inRequest(() -> context.create(beans(it -> allMappings && Creation.isMapping(it)), START_SECONDS_MAX));
@@ -86,14 +86,15 @@ public class LiveUpdates {
     /**
      * Creates all other beans. Called after the application's own observers of the start, on which a constructor may rely.
      *
+     * @param all false to leave the beans without the annotation to their first callers
      * @throws RuntimeException if a bean with the annotation can't be created
      */
-    public void complete() {
+    public void complete(boolean all) {
         inRequest(() -> context.start(beans(Creation::isAnnotated), this::catchUp));
         synchronized (this) {
             isFollowing = true;
         }
-        context.create(beans(it -> !Creation.isMapping(it) && !Creation.isAnnotated(it)), START_SECONDS_MAX);
+        context.create(beans(it -> all && !Creation.isMapping(it) && !Creation.isAnnotated(it)), START_SECONDS_MAX);
     }
 
     private static List<InjectableBean<?>> beans(Predicate<InjectableBean<?>> which) {
@@ -224,8 +225,8 @@ public class LiveUpdates {
         workers.shutdown();
     }
 
-    /** @param annotated true for the beans with the annotation, false for those that follow by the setting {@code live} */
-    public void destroyBeans(boolean annotated) {
-        context.destroy(it -> Creation.isAnnotated(it) == annotated);
+    public void destroyBeans() {
+        stop();
+        context.destroy();
     }
 }

@@ -38,7 +38,7 @@ final class Round {
     private static final int OUTDATED_SECONDS_MAX = 5;
 
     private final Map<Contextual<?>, Slot> before;
-    private final @Nullable Sources sources;
+    private final @Nullable RunningConfig sources;
     private final @Nullable SeenState state;
     private final Collection<InjectableBean<?>> wanted;
     private final Map<InjectableBean<?>, Slot> resolved = new ConcurrentHashMap<>();
@@ -56,11 +56,11 @@ final class Round {
      * @param sources null if the configuration is not complete yet
      * @param wanted beans that may have no instance yet. It tries to create these even if the same values have just failed
      */
-    Round(Map<Contextual<?>, Slot> before, @Nullable Sources sources, Collection<InjectableBean<?>> wanted) {
+    Round(Map<Contextual<?>, Slot> before, @Nullable RunningConfig sources, Collection<InjectableBean<?>> wanted) {
         this(before, sources, sources == null ? null : sources.newest(), wanted);
     }
 
-    private Round(Map<Contextual<?>, Slot> before, @Nullable Sources sources, @Nullable SeenState state,
+    private Round(Map<Contextual<?>, Slot> before, @Nullable RunningConfig sources, @Nullable SeenState state,
             Collection<InjectableBean<?>> wanted) {
         this.before = before;
         this.sources = sources;
@@ -140,12 +140,16 @@ final class Round {
             // The values may have changed back after a failure.
             return failed == null ? last : new Slot(used, null);
         }
+        if (used != null && used.failedBefore != null && !isOutdated(used.failedBefore)) {
+            // The bean had no instance with these values. Its present one must not outlive a temporary or tried value.
+            return create(bean, Slot.EMPTY, false);
+        }
         boolean isRetry = failed != null && !isOutdated(failed.creation());
         return failed != null && isRetry && !failed.isDue(used == null && wanted.contains(bean)) ? last : create(bean, last, isRetry);
     }
 
     private boolean isOutdated(Creation creation) {
-        if (state != null && (creation.inputs == null || creation.inputs.differIn(state))) {
+        if (creation.isDiscarded || (state != null && (creation.inputs == null || creation.inputs.differIn(state)))) {
             return true;
         }
         // If it has called a bean that is being resolved, the dependency is now the other way round.
@@ -180,6 +184,9 @@ final class Round {
             return last.withFailure(creation, Stale.reason(failure), isRetry);
         } else if (last.used() != null) {
             creation.keepEqualMapping(last.used());
+            creation.failedBefore = last.used().failedBefore;
+        } else if (last.failed() != null && !isRetry && !Creation.isAnnotated(creation.bean)) {
+            creation.failedBefore = last.failed().creation();
         }
         created.add(creation);
         return new Slot(creation, null);

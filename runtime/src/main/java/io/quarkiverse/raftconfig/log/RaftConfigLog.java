@@ -441,6 +441,11 @@ public interface RaftConfigLog extends BasicLogger {
             + "resources open.")
     void notDestroyed(String what, String reason);
 
+    @LogMessage(level = Logger.Level.ERROR)
+    @Message(id = 5309, value = "The job %s could not be scheduled with its new times: %s. It may not run until its schedule "
+            + "changes again, or this instance restarts.")
+    void notScheduled(String identity, String exception);
+
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5302, value = "An observer in %s threw an exception for %s: %s. The other observers were called, and "
             + "this one will be called for the next change. Observers have thrown %d exceptions since the application "

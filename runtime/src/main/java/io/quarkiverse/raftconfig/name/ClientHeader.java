@@ -5,9 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The properties that REST clients send as headers. Only the name counts, so that members know them for the applications of
- * their
- * followers too.
+ * The properties that REST clients send as headers. Only the name counts, so members also know those of the applications
+ * that follow them.
  */
 public final class ClientHeader {
 
@@ -16,6 +15,8 @@ public final class ClientHeader {
             "session", "signature", "jwt");
     /** Besides letters and digits (RFC 9110, section 5.6.2). */
     private static final String IN_NAMES = "!#$%&'*+-.^_`|~";
+
+    private static final String HEADERS = ".headers.";
 
     private ClientHeader() {
     }
@@ -41,8 +42,7 @@ public final class ClientHeader {
     }
 
     private static @Nullable String headerOf(String bare) {
-        String before = bare.startsWith("quarkus.rest-client.") ? ".headers." : "/mp-rest/headers.";
-        int at = bare.lastIndexOf(before);
-        return at < 0 ? null : bare.substring(at + before.length());
+        int at = bare.startsWith("quarkus.rest-client.") ? bare.lastIndexOf(HEADERS) : -1;
+        return at < 0 ? null : bare.substring(at + HEADERS.length());
     }
 }

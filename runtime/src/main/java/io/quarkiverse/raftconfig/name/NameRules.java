@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * rejected, and if an old log or snapshot has one, the application does not see it. The same holds for names to which settings
  * of the application's security refer. They are found while the application starts.
  * <p>
- * There are two exceptions: administrators may write log levels, and {@link LiveNames} are only protected on request. A rule
+ * There are two exceptions: administrators may write log levels, and {@link StorableSettings} are only protected on request. A rule
  * for one name of such a setting holds for all of them.
  * <p>
  * What a setting needs, the names need to which it refers: otherwise {@code payments.limit=${bank.limit}} would be a way around
@@ -66,7 +66,7 @@ public final class NameRules {
     /** Whether the application declares a name as a secret. */
     private volatile Predicate<String> secretTypes = name -> false;
     /** Null if the application has none. */
-    private volatile @Nullable LiveNames live;
+    private volatile @Nullable StorableSettings live;
     /** By bare name, the setting that refers to it. */
     private final Map<String, String> references = new ConcurrentHashMap<>();
 
@@ -153,17 +153,17 @@ public final class NameRules {
     }
 
     /** From now on, these names are only protected on request. */
-    public void open(LiveNames names) {
+    public void open(StorableSettings names) {
         live = names;
     }
 
-    /** For each setting of {@link LiveNames} whose value {@code name} can change, its names. */
+    /** For each setting of {@link StorableSettings} whose value {@code name} can change, its names. */
     private List<List<String>> reachedBy(String name) {
-        LiveNames its = live;
+        StorableSettings its = live;
         return its == null ? List.of() : its.settingsOf(name).stream().flatMap(it -> it.reachedBy(name)).distinct().toList();
     }
 
-    /** All names of the setting of {@link LiveNames} that is called {@code name}; empty if there is none. */
+    /** All names of the setting of {@link StorableSettings} that is called {@code name}; empty if there is none. */
     public List<String> namesOfSetting(String name) {
         return reachedBy(name).stream().filter(it -> it.contains(name)).flatMap(List::stream).toList();
     }
@@ -179,11 +179,11 @@ public final class NameRules {
      * @param covers true for the names for which the right was given
      */
     public boolean isCovered(String name, Predicate<String> covers) {
-        LiveNames its = live;
+        StorableSettings its = live;
         if (covers.test(name)) {
             return true;
         }
-        List<LiveNames.Setting> settings = its == null ? List.of() : its.settingsOf(name);
+        List<StorableSettings.Setting> settings = its == null ? List.of() : its.settingsOf(name);
         // Two REST clients may share a name.
         return !settings.isEmpty()
                 && settings.stream().allMatch(it -> it.names().contains(name) && it.names().stream().anyMatch(covers));

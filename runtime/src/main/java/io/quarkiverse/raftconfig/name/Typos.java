@@ -1,9 +1,27 @@
 package io.quarkiverse.raftconfig.name;
 
+import java.util.Comparator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** How close two names are, to suggest the right one. */
 public final class Typos {
 
+    /** The most letters in which a name differs from one that is suggested for it. */
+    private static final int TYPOS_MAX = 2;
+    private static final int LETTERS_PER_TYPO = 4;
+
     private Typos() {
+    }
+
+    /** One of {@code known} that differs from {@code name} by a typing error, and has no wildcard; null if there is none. */
+    public static @Nullable String nearest(String name, Stream<String> known, Predicate<String> mayBeShown) {
+        int typos = Math.min(TYPOS_MAX, name.length() / LETTERS_PER_TYPO);
+        return known.filter(it -> Math.abs(it.length() - name.length()) <= typos && !it.equals(name) && !it.contains("*"))
+                .filter(it -> between(name, it, typos) <= typos && mayBeShown.test(it))
+                .min(Comparator.<String> comparingInt(it -> between(name, it, typos)).thenComparing(Comparator.naturalOrder()))
+                .orElse(null);
     }
 
     /**

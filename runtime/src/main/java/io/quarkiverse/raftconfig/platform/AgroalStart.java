@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.platform;
 
+import java.time.Duration;
+
 import java.util.List;
 
 import io.agroal.api.configuration.supplier.AgroalConnectionPoolConfigurationSupplier;
@@ -10,7 +12,7 @@ import io.quarkus.agroal.runtime.DataSourcesJdbcRuntimeConfig;
 /** Gives the sizes and timeouts of each data source to Agroal, which validates them. No pool is created. */
 public class AgroalStart implements ExtensionStart {
 
-    static final String EXPECTED = "a max-size of at least 1, a min-size from 0 to the max-size, and no negative timeout";
+    static final String EXPECTED = "a max-size of at least 1, a min-size from 0 to the max-size, and timeouts from 0 to 290 years";
 
     @Override
     public List<MappingRule<?>> rules() {
@@ -22,7 +24,8 @@ public class AgroalStart implements ExtensionStart {
         AgroalConnectionPoolConfigurationSupplier pool = new AgroalConnectionPoolConfigurationSupplier()
                 .minSize(jdbc.minSize()).maxSize(jdbc.maxSize()).validationTimeout(jdbc.backgroundValidationInterval())
                 .reapTimeout(jdbc.idleRemovalInterval());
-        jdbc.acquisitionTimeout().ifPresent(pool::acquisitionTimeout);
+        // For each connection, Agroal converts it to nanoseconds, which may overflow.
+        jdbc.acquisitionTimeout().map(it -> Duration.ofNanos(it.toNanos())).ifPresent(pool::acquisitionTimeout);
         jdbc.foregroundValidationInterval().ifPresent(pool::idleValidationTimeout);
         jdbc.leakDetectionInterval().ifPresent(pool::leakTimeout);
         jdbc.maxLifetime().ifPresent(pool::maxLifetime);

@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 import io.quarkiverse.raftconfig.live.LiveSetting;
-import io.quarkiverse.raftconfig.live.LiveSettings;
+import io.quarkiverse.raftconfig.live.LiveExtension;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkus.cache.CacheManager;
 import io.quarkus.cache.CaffeineCache;
 
 /** Gives new limits to the running caches, and checks them. The build has given each cache all limits, as defaults. */
-public class LiveCaches implements LiveSettings, ExtensionStart {
+public class LiveCaches implements LiveExtension, ExtensionStart {
 
     private static final String PREFIX = "quarkus.cache.caffeine.";
     private static final String EXPECTED = "limits that are neither empty nor negative";
@@ -71,7 +71,7 @@ public class LiveCaches implements LiveSettings, ExtensionStart {
     }
 
     @Override
-    public List<LiveSetting<?>> all() {
+    public List<LiveSetting<?>> start() {
         return caches().flatMap(cache -> LIMITS.stream().<LiveSetting<?>> map(it -> it.of(cache))).toList();
     }
 

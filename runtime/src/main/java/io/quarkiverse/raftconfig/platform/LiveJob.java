@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.platform;
 
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -19,9 +21,8 @@ import io.quarkus.scheduler.Trigger;
 import io.smallrye.mutiny.Uni;
 
 /**
- * One job whose schedule can change. It uses the API of the scheduler to replace the job under the same identity, and keeps
- * what
- * must outlast that: a pause, the runs in progress, and the rhythm. Thread-safe.
+ * One job whose schedule can change. It replaces the job under the same identity, through the API of the scheduler. A pause,
+ * the runs in progress and the rhythm outlast that. Thread-safe.
  */
 final class LiveJob {
 
@@ -83,7 +84,7 @@ final class LiveJob {
         if (old != null && used != null) {
             isPaused = scheduler.isPaused(fixed.identity);
             if (retries > 0 && !isPaused && scheduler.isRunning() && isDue(old)) {
-                var unused = timer.schedule(() -> replace(retries - 1), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                var unused = timer.schedule(() -> replaceLater(retries - 1), RETRY_MILLIS, TimeUnit.MILLISECONDS);
                 return;
             }
             scheduler.unscheduleJob(fixed.identity);
@@ -93,11 +94,19 @@ final class LiveJob {
         used = wanted;
     }
 
+    private void replaceLater(int retries) {
+        try {
+            replace(retries);
+        } catch (RuntimeException e) {
+            RaftConfigLog.LOG.notScheduled(fixed.identity, e.getClass().getName());
+        }
+    }
+
     /**
      * A new cron trigger ignores the second in which it is created. So the old one must have started the run of that second.
      */
     private boolean isDue(Trigger trigger) {
-        // Before its first run, the trigger of an interval returns the time of the second.
+        // Before its first run, the trigger of an interval reports the time of its second run.
         Instant next = trigger.getPreviousFireTime() == null ? rhythm.next() : trigger.getNextFireTime();
         return next != null && next.isBefore(Instant.now().plusMillis(RETRY_MILLIS));
     }

@@ -15,21 +15,20 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import com.cronutils.model.CronType;
 
 import io.quarkiverse.raftconfig.live.LiveSetting;
-import io.quarkiverse.raftconfig.live.LiveSettings;
+import io.quarkiverse.raftconfig.live.LiveExtension;
 import io.quarkus.arc.Arc;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduler;
-import io.quarkus.scheduler.common.runtime.CronParser;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 import io.quarkus.scheduler.common.runtime.ScheduledMethod;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
 
 /**
- * The scheduler can't change a job that an annotation declares. So this keeps back the methods
+ * The scheduler can't change a job that an annotation declares. So this hides the methods from it
  * whose {@code cron} or {@code every} refers to a property, and makes a {@link LiveJob} of each of their schedules.
  */
-public class LiveJobs implements LiveSettings {
+public class LiveJobs implements LiveExtension {
 
     private final SchedulerContext declared;
     private final ScheduledExecutorService timer;
@@ -45,7 +44,7 @@ public class LiveJobs implements LiveSettings {
 
     /** Schedules the jobs too. As without this class, a wrong schedule makes the start fail. */
     @Override
-    public List<LiveSetting<?>> all() {
+    public List<LiveSetting<?>> start() {
         List<ScheduledMethod> methods = declared.getScheduledMethods().stream().filter(this::follows).toList();
         // Not injected: the scheduler needs this bean to be created.
         Scheduler scheduler = Arc.container().instance(Scheduler.class).get();
@@ -65,7 +64,7 @@ public class LiveJobs implements LiveSettings {
         return settings;
     }
 
-    /** A method is kept back as a whole, so that its jobs have the same numbers in their identities. */
+    /** A method is hidden as a whole, so that its jobs have the same numbers in their identities. */
     private boolean follows(ScheduledMethod method) {
         return method.getSchedules().stream().allMatch(it -> declared.matchesImplementation(it, Scheduled.SIMPLE))
                 && method.getSchedules().stream()
@@ -82,7 +81,7 @@ public class LiveJobs implements LiveSettings {
             if (SchedulerUtils.isOff(cron)) {
                 return LiveJob.Times.OFF;
             }
-            new CronParser(declared.getCronType()).parse(cron);
+            SchedulerStart.parseCron(cron, declared);
             return new LiveJob.Times(cron, null);
         } catch (RuntimeException e) {
             // Its message may contain the value.

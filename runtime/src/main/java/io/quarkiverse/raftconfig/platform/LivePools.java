@@ -8,7 +8,7 @@ import jakarta.enterprise.inject.Any;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionPoolConfiguration;
 import io.quarkiverse.raftconfig.live.LiveSetting;
-import io.quarkiverse.raftconfig.live.LiveSettings;
+import io.quarkiverse.raftconfig.live.LiveExtension;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.arc.Arc;
@@ -16,7 +16,7 @@ import io.quarkus.arc.InjectableBean;
 import io.quarkus.arc.InstanceHandle;
 
 /** Gives new sizes and timeouts to the running pools, through the API of Agroal. {@link AgroalStart} checks the values. */
-public class LivePools implements LiveSettings, ExtensionStart {
+public class LivePools implements LiveExtension, ExtensionStart {
 
     private static final String PREFIX = "quarkus.datasource.";
     private static final String MIN_SIZE = "jdbc.min-size";
@@ -64,7 +64,7 @@ public class LivePools implements LiveSettings, ExtensionStart {
     }
 
     @Override
-    public List<LiveSetting<?>> all() {
+    public List<LiveSetting<?>> start() {
         return pools().stream().filter(it -> it.bean.getBean().isActive())
                 .<LiveSetting<?>> map(it -> new LiveSetting<>(it.owner, it::read, it::use)).toList();
     }

@@ -1,7 +1,9 @@
 package io.quarkiverse.raftconfig.platform;
 
+import java.util.Comparator;
+import java.util.TreeMap;
+
 import java.net.URI;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,7 +21,7 @@ import org.eclipse.microprofile.rest.client.spi.RestClientListener;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.live.ConfigContext;
-import io.quarkiverse.raftconfig.live.Sources;
+import io.quarkiverse.raftconfig.live.RunningConfig;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkus.arc.Arc;
@@ -35,13 +37,15 @@ public class LiveRestClients implements RestClientListener, ExtensionStart {
     private static final String ALL = "quarkus.rest-client.";
     /** {@code QuarkusRestClientProperties.STATIC_HEADERS}. */
     private static final String HEADERS = "io.quarkus.rest.client.static-headers";
+    private static final String ADDRESS = "an address that begins with http://, https:// or stork://, and has a valid host name and port";
+    private static final int PORT_MAX = 65_535;
     private static final Set<String> SCHEMES = Set.of("http", "https", "stork", "storks");
 
     @Override
     public void onNewClient(Class<?> type, RestClientBuilder builder) {
         ConfigContext context = ConfigContext.ofApplication();
         Bean<?> bean = context.beanInCreation();
-        Sources sources = context.sources();
+        RunningConfig sources = context.sources();
         // A client that the application builds itself has settings of its own.
         if (sources == null || bean == null || interfaces(bean).noneMatch(type::equals)) {
             return;
@@ -57,7 +61,7 @@ public class LiveRestClients implements RestClientListener, ExtensionStart {
     public List<Step> steps() {
         return Arc.container().beanManager().getBeans(Object.class, RestClient.LITERAL).stream()
                 .flatMap(LiveRestClients::interfaces).flatMap(type -> Stream.of(
-                        step(type, "an address that begins with http://, https:// or stork://", () -> address(type)),
+                        step(type, ADDRESS, () -> address(type)),
                         step(type, "headers without line breaks", () -> Stream.of(own(type), ALL).forEach(it -> headers(it))),
                         step(type, "a timeout of 0 to " + Integer.MAX_VALUE + " milliseconds",
                                 () -> Stream.of("connect-timeout", "read-timeout").forEach(it -> millis(type, it)))))
@@ -86,9 +90,11 @@ public class LiveRestClients implements RestClientListener, ExtensionStart {
         URI address = URI.create(Stream.of("override-uri", hasUrlInFront(type) ? "url" : "uri", "url")
                 .flatMap(it -> config().getOptionalValue(own(type) + it, String.class).stream()).findFirst()
                 .orElseGet(() -> type.getAnnotation(RegisterRestClient.class).baseUri()));
-        if (address.getAuthority() == null || !SCHEMES.contains(String.valueOf(address.getScheme()).toLowerCase(Locale.ROOT))) {
-            throw new IllegalArgumentException(
-                    "The address of " + type.getName() + " must begin with http://, https:// or stork://");
+        String scheme = String.valueOf(address.getScheme()).toLowerCase(Locale.ROOT);
+        // For a name with an underscore there is no host, and the client would connect to localhost.
+        boolean hasHost = (scheme.startsWith("stork") ? address.getAuthority() : address.getHost()) != null;
+        if (!SCHEMES.contains(scheme) || !hasHost || address.getPort() > PORT_MAX) {
+            throw new IllegalArgumentException("The REST client " + type.getName() + " needs " + ADDRESS);
         }
         return address;
     }
@@ -111,9 +117,11 @@ public class LiveRestClients implements RestClientListener, ExtensionStart {
     }
 
     private static Map<String, String> headers(String prefix) {
-        Map<String, String> headers = new HashMap<>();
-        config().getMapKeys(prefix + "headers").forEach(
-                (key, name) -> config().getOptionalValue(name, String.class).ifPresent(it -> headers.put(key, it)));
+        // HTTP ignores the case of these names. Of two, that of the source with the higher ordinal is put last.
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        config().getMapKeys(prefix + "headers").entrySet().stream()
+                .sorted(Comparator.comparingInt(it -> config().getConfigValue(it.getValue()).getSourceOrdinal()))
+                .forEach(it -> config().getOptionalValue(it.getValue(), String.class).ifPresent(value -> headers.put(it.getKey(), value)));
         if (headers.values().stream().anyMatch(it -> it.contains("\r") || it.contains("\n"))) {
             throw new IllegalArgumentException("A header of " + prefix + "headers has a line break");
         }
@@ -123,7 +131,7 @@ public class LiveRestClients implements RestClientListener, ExtensionStart {
     private static Stream<String> prefixesOfHeaders(Class<?> type) {
         String key = type.getAnnotation(RegisterRestClient.class).configKey();
         return Stream.concat(Stream.of(ALL), Stream.of(type.getName(), type.getSimpleName(), key)
-                .flatMap(it -> Stream.of(ALL + it + ".", ALL + '"' + it + "\".", it + "/mp-rest/"))).map(it -> it + "headers");
+                .flatMap(it -> Stream.of(ALL + it + ".", ALL + '"' + it + "\"."))).map(it -> it + "headers");
     }
 
     private static SmallRyeConfig config() {

@@ -46,7 +46,7 @@ record MapElement(List<String> prefixes) {
     /** The listed names are cached, so they lack those of a write that is checked. */
     private static boolean isUsed(String prefix, List<String> settings) {
         Config config = ConfigProvider.getConfig();
-        // Without a shortcut, because the names that this asks for are recorded.
+        // No short circuit: each name must be read, so that it is recorded.
         return Stream.concat(settings.stream().map(it -> prefix + it),
                 StreamSupport.stream(config.getPropertyNames().spliterator(), false).filter(it -> it.startsWith(prefix)))
                 .map(config::getConfigValue).filter(it -> it.getValue() != null && it.getSourceOrdinal() > Integer.MIN_VALUE)

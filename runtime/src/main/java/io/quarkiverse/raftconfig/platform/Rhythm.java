@@ -6,9 +6,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a job with an interval runs next on this instance, after the interval has changed. All instances learn of a change at
- * the
- * same moment, so the answer must not be "now". It counts from the last run here instead. Not thread-safe.
+ * When a job with an interval runs next on this instance, after the interval has changed. All instances get a change at
+ * once, so the answer must not be "now". It counts from the last run here instead. Not thread-safe.
  *
  * <pre>
  * last run      change

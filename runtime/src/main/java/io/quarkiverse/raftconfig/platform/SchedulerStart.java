@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.follow.Frame.Step;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.common.runtime.CronParser;
@@ -31,7 +30,7 @@ public class SchedulerStart implements ExtensionStart {
     private Stream<Step> steps(String method, Scheduled schedule) {
         return Stream.of(
                 step(method, "cron", schedule.cron(), "a cron expression in the syntax " + context.getCronType() + ", or off",
-                        () -> parseCron(schedule)),
+                        () -> parseCron(SchedulerUtils.lookUpPropertyValue(schedule.cron()), context)),
                 step(method, "every", schedule.every(), DURATION + ", or off",
                         () -> SchedulerUtils.parseEveryAsMillis(schedule)),
                 step(method, "delayed", schedule.delayed(), DURATION, () -> SchedulerUtils.parseDelayedAsMillis(schedule)),
@@ -53,8 +52,7 @@ public class SchedulerStart implements ExtensionStart {
                 : Stream.empty();
     }
 
-    private void parseCron(Scheduled schedule) {
-        String cron = SchedulerUtils.lookUpPropertyValue(schedule.cron());
+    static void parseCron(String cron, SchedulerContext context) {
         if (!SchedulerUtils.isOff(cron)) {
             new CronParser(context.getCronType()).parse(cron);
         }

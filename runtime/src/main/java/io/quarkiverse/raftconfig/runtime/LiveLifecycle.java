@@ -1,8 +1,9 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import java.util.stream.Stream;
+
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Destroyed;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -11,6 +12,9 @@ import jakarta.interceptor.Interceptor;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 
@@ -35,21 +39,22 @@ public class LiveLifecycle {
 
     /** Before {@link ConfigEvents}: if this fails, the start counts as failed. */
     void complete(@Observes @Priority(Integer.MAX_VALUE - 1) StartupEvent event) {
-        RaftConfigHolder.ifRunning(node -> updates.complete());
+        RaftConfigHolder.ifRunning(node -> updates.complete(!hasRandomPort()));
+    }
+
+    /** Such a port is not known yet. A client may have it in its address, and has always been created later. */
+    private static boolean hasRandomPort() {
+        String prefix = LaunchMode.current() == LaunchMode.TEST ? "test-" : "";
+        return Stream.of("http.%sport", "http.%sssl-port", "management.%sport").map(it -> "quarkus." + it.formatted(prefix))
+                .anyMatch(it -> ConfigProvider.getConfig().getOptionalValue(it, Integer.class).orElse(1) <= 0);
     }
 
     void stop(@Observes @Priority(1) ShutdownEvent event) {
         updates.stop();
     }
 
-    /** ArC does not destroy the contexts of extensions. A bean of the application may call others while it is destroyed. */
-    void destroyAnnotated(@Observes @BeforeDestroyed(ApplicationScoped.class) Object event) {
-        updates.stop();
-        updates.destroyBeans(true);
-    }
-
-    /** Last, because these are mostly REST clients, which other beans may call while they are destroyed. */
-    void destroyOthers(@Observes @Destroyed(ApplicationScoped.class) Object event) {
-        updates.destroyBeans(false);
+    /** ArC does not destroy the contexts of extensions. This comes late, because other beans may use these until their end. */
+    void destroy(@Observes @Destroyed(ApplicationScoped.class) Object event) {
+        updates.destroyBeans();
     }
 }

@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.core.Role;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.health.NodeHealth;
-import io.quarkiverse.raftconfig.live.Sources;
+import io.quarkiverse.raftconfig.live.RunningConfig;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.node.Cluster;
@@ -334,8 +334,8 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
         return Objects.requireNonNull(uses);
     }
 
-    Sources sources() {
-        return new Sources(Objects.requireNonNull(source), values().state(), liveValues(), application());
+    RunningConfig sources() {
+        return new RunningConfig(Objects.requireNonNull(source), values().state(), liveValues(), application());
     }
 
     /** @param catchUp brings the application's beans to the newest state, and completes then */

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.quarkiverse.raftconfig.name.LiveNames;
+import io.quarkiverse.raftconfig.name.StorableSettings;
 import io.quarkiverse.raftconfig.name.Name;
 
-/** The {@link LiveNames} of a build: its declarations with {@link Trait#SETTING}. Immutable. */
-public final class DeclaredSettings implements LiveNames {
+/** The {@link StorableSettings} of a build: its declarations with {@link Trait#SETTING}. Immutable. */
+public final class DeclaredSettings implements StorableSettings {
 
     private final Schema schema;
     private final Map<String, List<Declaration>> byPlace;
@@ -21,7 +21,7 @@ public final class DeclaredSettings implements LiveNames {
 
     @Override
     public List<Setting> settingsOf(String name) {
-        return schema.declarationsOf(name).stream().filter(it -> it.has(Trait.SETTING)).map(it -> setting(name, it)).toList();
+        return byPlace.isEmpty() ? List.of() : schema.declarationsOf(name).stream().filter(it -> it.has(Trait.SETTING)).map(it -> setting(name, it)).toList();
     }
 
     /** Each key of a map is a setting, such as each header in {@code headers.*}. */

@@ -1,5 +1,8 @@
 package io.quarkiverse.raftconfig.schema;
 
+import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.name.Typos;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +59,7 @@ public final class DeclaredValues {
     public List<String> problems(String name, String value) {
         List<String> problems = new ArrayList<>();
         if (validatesUnknown && !recipe.ignores(name)) {
-            schema.notMappedBy(name).stream().map(DeclaredValues::unmapped).forEach(problems::add);
+            schema.notMappedBy(name).stream().map(it -> unmapped(name, it)).forEach(problems::add);
         }
         problems.addAll(problemsWhereDeclared(name, value));
         return problems;
@@ -85,8 +88,10 @@ public final class DeclaredValues {
         return allowed.values(declaration);
     }
 
-    private static String unmapped(MappingRoot root) {
-        return "is not one of the properties below " + root.prefix() + " that " + root.declaredIn() + " maps; "
+    private String unmapped(String name, MappingRoot root) {
+        String nearest = Typos.nearest(Name.of(name).withoutProfile(), schema.declarations().stream().map(Declaration::name), it -> true);
+        return "is not one of the properties below " + root.prefix() + " that " + root.declaredIn() + " maps"
+                + (nearest == null ? "" : " (did you mean " + nearest + "?)") + "; "
                 + VALIDATE_UNKNOWN + "=false in the application permits it";
     }
 

@@ -32,12 +32,14 @@ public final class NextStart {
     private final Map<String, List<MappingGroup>> groupsByPrefix;
     private final Map<String, List<ConfigClass>> platformByPrefix;
     private final Map<String, List<Declaration>> pointsByName;
+    private final DeclaredSettings settings;
 
     /** @param validator checks the constraints of mappings */
     public NextStart(Schema schema, PropertyUses uses, ImaginedConfig config, DeclaredValues values,
             ConfigValidator validator) {
         this.schema = schema;
         this.uses = uses;
+        this.settings = new DeclaredSettings(schema);
         this.config = config;
         this.values = values;
         this.validator = validator;
@@ -96,6 +98,8 @@ public final class NextStart {
         among(platformByPrefix, around).forEach(it -> needs.add(new PlatformNeed(it, causes, readers, config)));
         causes.names().stream().filter(causes::isWritten).flatMap(it -> readers.stepsReading(it).stream()).distinct()
                 .forEach(it -> needs.add(new StepNeed(it, causes, config)));
+        changes.stream().filter(it -> it.value() != null).map(Change::name).forEach(name -> settings.settingsOf(name).stream()
+                .filter(it -> it.names().contains(name)).forEach(it -> needs.add(new OneNameNeed(name, it.names()))));
         return needs;
     }
 

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.schema;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,9 +20,7 @@ import io.quarkiverse.raftconfig.source.SeenReads;
  */
 public final class PropertyUses {
 
-    /** The most letters in which a name differs from one that is suggested for it. */
-    private static final int TYPOS_MAX = 2;
-    private static final int LETTERS_PER_TYPO = 4;
+    
 
     private final Schema schema;
     private final SeenReads seen;
@@ -148,12 +145,8 @@ public final class PropertyUses {
     public @Nullable String nearest(String name) {
         Name parsed = Name.of(name);
         String plain = parsed.withoutProfile();
-        int typos = Math.min(TYPOS_MAX, plain.length() / LETTERS_PER_TYPO);
-        return Stream.concat(schema.declarations().stream().map(Declaration::name), readAtStart.stream())
-                .filter(it -> Math.abs(it.length() - plain.length()) <= typos && !it.equals(plain) && !it.contains("*"))
-                .filter(it -> Typos.between(plain, it, typos) <= typos && !names.isProtected(it))
-                .min(Comparator.<String> comparingInt(it -> Typos.between(plain, it, typos))
-                        .thenComparing(Comparator.naturalOrder()))
-                .map(it -> name.substring(0, name.length() - plain.length()) + it).orElse(null);
+        String nearest = Typos.nearest(plain, Stream.concat(schema.declarations().stream().map(Declaration::name), readAtStart.stream()),
+                it -> !names.isProtected(it));
+        return nearest == null ? null : name.substring(0, name.length() - plain.length()) + nearest;
     }
 }

@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.name.ClientHeader;
-import io.quarkiverse.raftconfig.name.LiveNames;
+import io.quarkiverse.raftconfig.name.StorableSettings;
 import io.quarkiverse.raftconfig.name.LogLevel;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.name.PropertyName;
@@ -33,8 +33,8 @@ public record WriteRules(WriteLimits limits, ValueRules values, Encryption encry
     private static final int VIOLATIONS_MAX = 20;
     private static final String NOT_UNICODE = "must be Unicode text, but contains half of a surrogate pair";
 
-    private static final String NOT_LIVE = ". With quarkus.raft-config.live in the build, some settings of the REST clients, "
-            + "pools, caches and guarded methods of this application can be written: GET /schema lists them";
+    private static final String NOT_LIVE = ". Only the settings that GET /schema lists can be stored. With "
+            + "quarkus.raft-config.live it has those of REST clients, pools, caches and Fault Tolerance";
 
     public NameRules names() {
         return encryption.names();
@@ -130,7 +130,7 @@ public record WriteRules(WriteLimits limits, ValueRules values, Encryption encry
             }
             return "is protected: a replicated value must not change the platform or the security of the application. "
                     + "quarkus.raft-config.names.protected lists the protected names, and can permit single ones"
-                    + (LiveNames.couldInclude(change.name()) ? NOT_LIVE : "");
+                    + (StorableSettings.couldInclude(change.name()) ? NOT_LIVE : "");
         }
         return problem;
     }

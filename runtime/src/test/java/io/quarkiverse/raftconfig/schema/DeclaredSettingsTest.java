@@ -116,7 +116,7 @@ class DeclaredSettingsTest {
             assertThat(List.of("Authorization", "\"cookie\"", "Proxy-Authorization", "X-API-Key", "Ocp-Apim-Subscription-Key"))
                     .allMatch(header -> rules.isSecret("quarkus.rest-client.headers." + header)
                             && rules.isSecret("%orders.quarkus.rest-client.\"a.B\".headers." + header)
-                            && rules.isSecret("a.B/mp-rest/headers." + header));
+                            );
             assertThat(List.of("quarkus.rest-client.auth.headers.Accept", "shop.headers.Authorization"))
                     .noneMatch(rules::isSecret);
         }

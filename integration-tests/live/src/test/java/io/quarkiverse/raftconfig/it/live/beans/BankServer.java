@@ -21,7 +21,7 @@ final class BankServer implements AutoCloseable {
         connections.incrementAndGet();
         it.closeHandler(closed -> connections.decrementAndGet());
     }).requestHandler(request -> {
-        if (request.path().endsWith("/echo")) {
+        if (request.path().endsWith("/echo") || request.path().endsWith("/level")) {
             request.response().end(request.path() + " " + request.getHeader("X-Tenant"));
         } else {
             unanswered.add(request.response().setChunked(true));

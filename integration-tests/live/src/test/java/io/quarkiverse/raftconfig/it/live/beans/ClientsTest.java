@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.it.live.beans;
 
+import io.smallrye.mutiny.Uni;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -21,7 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import io.quarkiverse.raftconfig.it.live.Stock;
 import jakarta.inject.Inject;
 
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -51,6 +56,10 @@ class ClientsTest {
     Bank bank;
     @RestClient
     Instance<Archive> archive;
+    @RestClient
+    Stock stock;
+    @Inject
+    OwnPort own;
     @Inject
     TillResource till;
     @Inject
@@ -90,6 +99,52 @@ class ClientsTest {
     }
 
     @Test
+    void aStoredHeaderReplacesADeployedOneInAnyCase() {
+        write("quarkus.rest-client.stock.url", server.address("stock"));
+        write("quarkus.rest-client.stock.headers.x-tenant", "stored");
+
+        assertThat(stock.level()).isEqualTo("/stock/level stored");
+        Api.removeAll("stock");
+    }
+
+    @Test
+    void aSecondNameOfAStoredSettingIsRejected() {
+        assertThat(Api.put("bank/mp-rest/uri", server.address("second")).expect(422).text()).contains("same setting as " + URL);
+    }
+
+    @Test
+    void aUniThatWasKeptWorksWhenItsClientIsClosed() {
+        Uni<String> kept = bank.echo();
+        assertThat(kept.await().atMost(ONE_MINUTE)).isEqualTo("/first/echo null");
+
+        write(URL, server.address("second"));
+        skipSeconds(100);
+        await().atMost(ONE_MINUTE).until(() -> server.connections() == 0);
+
+        assertThat(kept.await().atMost(ONE_MINUTE)).isEqualTo("/second/echo null");
+    }
+
+    @Test
+    void aClientWithASubResourceDoesNotFollow() {
+        assertThat(Api.put("quarkus.rest-client.branches.url", server.address("a")).expect(422).text()).contains("protected");
+    }
+
+    @Test
+    void aBeanGetsTheRandomPortOfTheApplication() {
+        assertThat(own.port()).isEqualTo(pay.getPort());
+    }
+
+    @ApplicationScoped
+    static class OwnPort {
+        @ConfigProperty(name = "quarkus.http.test-port")
+        int port;
+
+        int port() {
+            return port;
+        }
+    }
+
+    @Test
     void newCallsHaveTheNewTimeout() {
         write("quarkus.rest-client.bank.read-timeout", "50");
 
@@ -98,6 +153,8 @@ class ClientsTest {
 
     @Test
     void aValueWithWhichEachCallWouldFailIsRejected() {
+        Api.put(URL, "http://127.0.0.1:99999").expect(422);
+        Api.put(URL, "http://my_bank:8080").expect(422);
         assertThat(Api.put(URL, "bank-2:8080").expect(422).text()).contains("begins with http://");
         assertThat(Api.put("bank/mp-rest/readTimeout", "-1").expect(422).text()).contains("a timeout of 0 to");
     }
@@ -144,6 +201,7 @@ class ClientsTest {
     @Test
     void anEventLoopDoesNotWaitForAConstructor() {
         // given a round that can't end
+        payment();
         store.apply(Changes.put(Map.of("drawer.opening", "1h", "till.debit", "1", "till.credit", "1")));
         await().atMost(ONE_MINUTE).until(() -> ConfigContext.ofApplication().creating().contains("Drawer"));
 

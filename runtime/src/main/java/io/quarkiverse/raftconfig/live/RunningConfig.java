@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.state.SeenState;
  * @param state what {@code source} shows
  * @param application loads the application's classes
  */
-public record Sources(RaftConfigSource source, Supplier<SeenState> state, LiveValues values, ClassLoader application) {
+public record RunningConfig(RaftConfigSource source, Supplier<SeenState> state, LiveValues values, ClassLoader application) {
     /** The newest state. The configuration has cached its names, or those of a later one. */
     SeenState newest() {
         SeenState now = state.get();

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * The settings of other extensions that this build takes from the store, because of {@code quarkus.raft-config.live}. Each has
  * several names: {@code quarkus.rest-client.bank.url} and {@code org.acme.Bank/mp-rest/uri} are the address of one client.
  */
-public interface LiveNames {
+public interface StorableSettings {
 
     /**
      * The settings to which {@code name} can give a value; empty for most names. Their names have the same profile.

@@ -1,0 +1,28 @@
+package io.quarkiverse.raftconfig.schema;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.name.PropertyName;
+import io.quarkiverse.raftconfig.state.ImaginedState;
+import java.util.List;
+
+/**
+ * Only one name of a setting may be stored. With two, a rule of Quarkus would choose one, and writes of the other would do
+ * nothing.
+ *
+ * @param names all of the setting, with the profile of {@code written}
+ */
+record OneNameNeed(String written, List<String> names) implements Need {
+    @Override
+    public boolean combinesValues() {
+        return true;
+    }
+
+    @Override
+    public List<Violation> problems(ImaginedState state, boolean quick) {
+        return state.find(written) == null ? List.of()
+                : names.stream().filter(it -> !it.equals(written) && state.find(it) != null).limit(1)
+                        .map(it -> new Violation(PropertyName.printable(written), "is the same setting as "
+                                + PropertyName.printable(it) + ". Write only that name, or remove it in the same write"))
+                        .toList();
+    }
+}
