@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkus.arc.processor.BuiltinScope;
 import io.quarkus.arc.processor.DotNames;
+import io.smallrye.config.ConfigMapping;
+import org.eclipse.microprofile.config.Config;
 
 /** Finds state that a new instance of a bean would lose: a field that is neither injected nor final and immutable. */
 final class BeanState {
@@ -69,7 +71,14 @@ final class BeanState {
                 return "its field " + field.name() + " gets a @Dependent bean that may have state";
             }
         }
-        return null;
+        // A constructor that does not keep a bean has probably registered something with it, such as a timer or a gauge.
+        return parameters.stream().filter(it -> !it.hasDeclaredAnnotation(ConfigProperty.class) && !isConfiguration(it.type()))
+                .findFirst().map(it -> "it uses " + it.type().name().withoutPackagePrefix() + " only while it is created")
+                .orElse(null);
+    }
+
+    private boolean isConfiguration(Type type) {
+        return type.kind() == Type.Kind.CLASS && (type.name().equals(DotName.createSimple(Config.class)) || isMarked(type.name(), DotName.createSimple(ConfigMapping.class)));
     }
 
     private static Stream<MethodParameterInfo> injectedParameters(ClassInfo type) {
@@ -118,8 +127,8 @@ final class BeanState {
                 .anyMatch(it -> isMarked(annotation, DotName.createSimple(it)));
     }
 
-    private boolean isMarked(DotName annotation, DotName marker) {
-        ClassInfo type = all.getClassByName(annotation);
+    private boolean isMarked(DotName name, DotName marker) {
+        ClassInfo type = all.getClassByName(name);
         return type != null && type.hasDeclaredAnnotation(marker);
     }
 

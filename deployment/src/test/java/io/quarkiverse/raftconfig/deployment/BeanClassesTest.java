@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import java.util.concurrent.Executor;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -56,6 +58,7 @@ class BeanClassesTest {
 
     @Test
     void whatHappensOnceMustNotHappenAgain() {
+        assertThat(why(Polling.class, true)).isEqualTo("it uses Executor only while it is created");
         assertThat(why(Initialized.class, true)).isEqualTo("it has @PostConstruct");
         assertThat(why(Starting.class, true)).isEqualTo("it observes StartupEvent");
         assertThat(why(Producing.class, true)).startsWith("it produces beans");
@@ -147,6 +150,11 @@ class BeanClassesTest {
         @Produces
         StringBuilder log() {
             return new StringBuilder();
+        }
+    }
+
+    static class Polling {
+        Polling(Executor executor) {
         }
     }
 

@@ -1,5 +1,8 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import io.quarkiverse.raftconfig.ConfigScoped;
+import java.util.concurrent.CompletableFuture;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +25,10 @@ import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
+import io.quarkus.arc.Arc;
 import io.quarkus.arc.ClientProxy;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.enterprise.event.Observes;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
@@ -120,6 +126,12 @@ class UnchangedBeansTest {
         assertThat(ClientProxy.unwrap(greeter)).isNotSameAs(before);
     }
 
+    /** As when it calls a REST client, whose filter runs on an event loop. */
+    @Test
+    void aConstructorMayWaitForAThreadThatCreatesAnotherBean() {
+        assertThat(Waiting.atStart).isEqualTo("filtered");
+    }
+
     private void write(Changes changes) {
         store.apply(changes);
         updates.catchUp().join();
@@ -169,6 +181,34 @@ class UnchangedBeansTest {
 
         String text() {
             return text;
+        }
+    }
+
+    @ApplicationScoped
+    public static class Filter {
+        @ConfigProperty(name = "filter.word", defaultValue = "filtered")
+        String word;
+
+        String word() {
+            return word;
+        }
+    }
+
+    @ConfigScoped
+    public static class Waiting {
+        static volatile String atStart = "";
+        private final String word;
+
+        Waiting(Filter filter) {
+            word = CompletableFuture.supplyAsync(filter::word, Arc.container().getExecutorService()).join();
+        }
+
+        static void start(@Observes StartupEvent event, Waiting waiting) {
+            atStart = waiting.word();
+        }
+
+        String word() {
+            return word;
         }
     }
 

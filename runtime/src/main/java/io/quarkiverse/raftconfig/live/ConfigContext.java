@@ -1,78 +1,93 @@
 package io.quarkiverse.raftconfig.live;
 
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
-
-import java.lang.annotation.Annotation;
-import java.util.Collection;
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.source.Inputs;
+import io.quarkiverse.raftconfig.state.SeenState;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+import java.lang.annotation.Annotation;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 import jakarta.enterprise.context.spi.Contextual;
 import jakarta.enterprise.context.spi.CreationalContext;
-import jakarta.enterprise.inject.CreationException;
 
-import org.jspecify.annotations.Nullable;
-
-import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.source.Inputs;
-import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.arc.InjectableContext;
 
 /**
- * The instances of {@link ConfigScoped} beans. Each {@link Round} publishes all of its instances with one write. A caller of a
- * bean that has an instance never waits.
+ * The instances of {@link ConfigScoped} beans. One {@link Round} at a time replaces them in the background, and publishes all
+ * of its instances with one write. So a caller of a bean that has an instance never waits.
+ * <p>
+ * The first instance of a bean is created as in any other scope, by its first caller. That does not wait for other beans: a
+ * constructor may be waiting for this very thread.
  */
 public final class ConfigContext implements InjectableContext {
-    /** How long a caller of a bean without an instance waits for another thread. */
-    private static final int WAIT_SECONDS_MAX = 60;
-
-    /** Not a lock, because another thread can continue a round. */
-    private final Semaphore turn = new Semaphore(1);
     private final Replaced replaced = new Replaced();
+    private final Map<Contextual<?>, Lock> firstCreations = new ConcurrentHashMap<>();
+    private final ThreadLocal<@Nullable Round> ofThread = new ThreadLocal<>();
+    /** How many threads run a round. Usually none does, and a call does not need {@link #ofThread}. */
+    private final AtomicInteger rounds = new AtomicInteger();
     /** Never changed after it was published. */
     private volatile Map<Contextual<?>, Slot> slots = Map.of();
-    private volatile @Nullable Round round;
-    private volatile boolean isInBackground;
-    
-    private volatile @Nullable RunningConfig sources;
-    /** Begins a round in the background. Null during the start: then rounds run on the threads of their callers. */
-    private volatile @Nullable Supplier<CompletableFuture<Void>> background;
-    /** Beans without an instance, which the next round in the background tries to create. */
-    private final Set<InjectableBean<?>> wanted = ConcurrentHashMap.newKeySet();
+    /** The round that replaces instances now. */
+    private volatile @Nullable Round replacing;
+    private volatile @Nullable RunningConfig config;
+    private volatile Supplier<CompletableFuture<Void>> catchUp = () -> CompletableFuture.completedFuture(null);
+    /** Guarded by this. */
+    private boolean isDestroyed;
 
     public static ConfigContext ofApplication() {
         return (ConfigContext) Arc.container().getActiveContext(ConfigScoped.class);
     }
 
+    /**
+     * From now on, what a creation reads is recorded.
+     *
+     * @param rounds begins a round in the background, and completes when it has ended
+     */
+    void use(RunningConfig its, Supplier<CompletableFuture<Void>> rounds) {
+        config = its;
+        catchUp = rounds;
+    }
+
+    /** Null until the configuration is complete. */
+    public @Nullable RunningConfig config() {
+        return config;
+    }
+
     @Override
     @SuppressWarnings("unchecked")
     public <T> @Nullable T get(Contextual<T> bean) {
-        Round running = round;
-        if (running != null && running.isOnThisThread()) {
-            return (T) running.instanceOf((InjectableBean<?>) bean);
+        Round round = round();
+        if (round != null) {
+            return (T) round.instanceOf((InjectableBean<?>) bean);
         }
         Slot slot = slots.get(bean);
         return slot == null ? null : (T) slot.instance();
     }
 
-    /** As with another scope, a call of a bean without an instance waits for an attempt to create one. */
     @Override
     public <T> T get(Contextual<T> bean, CreationalContext<T> unused) {
-        if (get(bean) == null) {
-            create(List.of((InjectableBean<?>) bean), WAIT_SECONDS_MAX);
-        }
+        return require(bean);
+    }
+
+    /** @throws RuntimeException of its creation, if the bean has no instance and can't get one */
+    <T> T require(Contextual<T> bean) {
+        createFirst((InjectableBean<?>) bean);
         T instance = get(bean);
         if (instance == null) {
             throw slots.getOrDefault(bean, Slot.EMPTY).missing();
@@ -80,147 +95,112 @@ public final class ConfigContext implements InjectableContext {
         return instance;
     }
 
-    /** The bean that this thread creates now; null if there is none. */
-    public @Nullable InjectableBean<?> beanInCreation() {
-        Creation creation = creation();
-        return creation == null ? null : creation.bean;
-    }
-
-    @Nullable
-    Creation creation() {
-        Round running = round;
-        return running != null && running.isOnThisThread() ? running.creation() : null;
-    }
-
-    /** From now on, what a creation reads is recorded. */
-    void useSources(RunningConfig its) {
-        sources = its;
-    }
-
-    /** Null until the configuration is complete. */
-    public @Nullable RunningConfig sources() {
-        return sources;
-    }
-
-    /**
-     * Tries to create those of {@code beans} that have no instance.
-     *
-     * @param seconds how long to wait for another thread
-     */
-    void create(Collection<InjectableBean<?>> beans, int seconds) {
-        Supplier<CompletableFuture<Void>> catchUp = background;
-        if (catchUp != null) {
-            wanted.addAll(beans);
-            catchUp.get().copy().completeOnTimeout(null, seconds, TimeUnit.SECONDS).join();
-            return;
-        } else if (!takeTurn(seconds)) {
-            throw new CreationException("A @ConfigScoped bean was not created within " + seconds + " seconds, because another "
-                    + "thread is still creating " + creating() + ". Check whether that constructor waits for this thread.");
-        }
+    /** Tries to create an instance on this thread, unless the bean has one. */
+    void createFirst(InjectableBean<?> bean) {
+        Lock lock = firstCreations.computeIfAbsent(bean, it -> new ReentrantLock());
+        lock.lock();
         try {
-            Round now = new Round(slots, sources, beans);
-            round = now;
-            publish(now.run(), now.state());
-        } finally {
-            endTurn();
-        }
-    }
-
-    private boolean takeTurn(int seconds) {
-        try {
-            return turn.tryAcquire() || turn.tryAcquire(seconds, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private void endTurn() {
-        round = null;
-        isInBackground = false;
-        turn.release();
-    }
-
-    /**
-     * Ends the start. From now on, all rounds run in the background.
-     *
-     * @param catchUp begins such a round, and completes when it has ended
-     * @throws RuntimeException of the first of {@code required} that could not be created
-     */
-    void start(Collection<InjectableBean<?>> required, Supplier<CompletableFuture<Void>> catchUp) {
-        create(required, WAIT_SECONDS_MAX);
-        for (InjectableBean<?> bean : required) {
             if (get(bean) == null) {
-                throw slots.getOrDefault(bean, Slot.EMPTY).missing();
+                Round round = Round.ofFirstInstance(bean, slots, config);
+                publish(round, run(round));
+                // A change may have come while the bean had no slot.
+                var unused = catchUp.get();
             }
+        } finally {
+            lock.unlock();
         }
-        background = catchUp;
     }
 
     /**
-     * Replaces the instances that the newest state has outdated.
+     * Replaces the instances that the newest state has outdated. Called by one thread at a time.
      *
      * @param begun the round to continue, from {@link #giveUpSlowRound}; null for a new one
      * @return false if the round was given up
      */
     boolean follow(@Nullable Round begun) {
-        RunningConfig from = Objects.requireNonNull(sources);
-        if (begun == null) {
-            turn.acquireUninterruptibly();
-        }
-        boolean hasTurn = true;
-        try {
-            for (Round now = begun;; now = null) {
-                now = now != null ? now : new Round(slots, from, List.copyOf(wanted));
-                round = now;
-                isInBackground = true;
-                Map<Contextual<?>, Slot> result = now.run();
-                if (!now.isSpoiledBy(from.state().get())) {
-                    now.wanted().forEach(wanted::remove);
-                    publish(result, now.state());
-                    return true;
-                }
-                now.created().forEach(replaced::add);
+        RunningConfig from = Objects.requireNonNull(config);
+        for (Round round = begun != null ? begun : Round.ofChange(slots, from);; round = Round.ofChange(slots, from)) {
+            replacing = round;
+            Map<Contextual<?>, Slot> result;
+            try {
+                result = run(round);
+            } catch (CancellationException e) {
+                return false;
             }
-        } catch (CancellationException e) {
-            hasTurn = false;
-            return false;
-        } finally {
-            if (hasTurn) {
-                endTurn();
+            replacing = null;
+            if (!round.isSpoiledBy(from.state().get())) {
+                publish(round, result);
+                return true;
             }
+            round.created().forEach(replaced::add);
         }
     }
 
-    private void publish(Map<Contextual<?>, Slot> after, @Nullable SeenState state) {
+    private Map<Contextual<?>, Slot> run(Round round) {
+        ofThread.set(round);
+        rounds.incrementAndGet();
+        try {
+            return round.run();
+        } finally {
+            rounds.decrementAndGet();
+            ofThread.remove();
+        }
+    }
+
+    private @Nullable Round round() {
+        return rounds.get() == 0 ? null : ofThread.get();
+    }
+
+    private void publish(Round round, Map<Contextual<?>, Slot> result) {
+        if (!merge(round, result)) {
+            round.created().forEach(Creation::destroy);
+        }
+    }
+
+    /** False if the application has stopped. */
+    private synchronized boolean merge(Round round, Map<Contextual<?>, Slot> result) {
+        if (isDestroyed) {
+            return false;
+        }
         Map<Contextual<?>, Slot> before = slots;
+        Map<Contextual<?>, Slot> after = new HashMap<>(before);
+        List<Creation> unused = new ArrayList<>(round.created());
+        result.forEach((bean, slot) -> {
+            Slot old = before.getOrDefault(bean, Slot.EMPTY);
+            // If another thread has given the bean an instance meanwhile, that one stays.
+            if (old.used() == round.slotBefore(bean).used()) {
+                after.put(bean, slot);
+                unused.remove(slot.used());
+                if (old.used() != null && old.used() != slot.used()) {
+                    unused.add(old.used());
+                }
+            }
+        });
         slots = after;
-        before.forEach((bean, old) -> {
-            Slot slot = Objects.requireNonNull(after.get(bean));
+        unused.forEach(replaced::add);
+        SeenState state = round.state();
+        after.forEach((bean, slot) -> {
             Stale stale = slot.stale();
-            if (old.used() != null && old.used() != slot.used()) {
-                replaced.add(old.used());
-            } else if (stale != null && stale != old.stale() && state != null) {
+            if (stale != null && state != null && stale != before.getOrDefault(bean, Slot.EMPTY).stale()) {
                 stale.log(state);
             }
         });
+        return true;
     }
 
     /** Called once a second. See {@link Round#giveUp}. */
     @Nullable
     Round giveUpSlowRound() {
-        Round running = round;
-        Round next = running == null || !isInBackground ? null : running.giveUp(Objects.requireNonNull(sources).state().get());
-        if (next != null) {
-            round = next;
-        }
-        return next;
+        Round round = replacing;
+        return round == null ? null : round.giveUp(Objects.requireNonNull(config).state().get());
     }
 
     /** Called once a second. Returns whether it is time to repeat a creation that has failed. */
     boolean countDownToRetries() {
-        return slots.values().stream().filter(it -> it.stale() != null).map(it -> Objects.requireNonNull(it.failed()))
-                .filter(it -> it.secondsLeft().updateAndGet(left -> Math.max(0, left - 1)) == 0 && it.isDue(false)).count() > 0;
+        List<Slot.Failed> failures = slots.values().stream().filter(it -> it.stale() != null)
+                .map(it -> Objects.requireNonNull(it.failed())).toList();
+        failures.forEach(it -> it.secondsLeft().updateAndGet(left -> Math.max(0, left - 1)));
+        return failures.stream().anyMatch(Slot.Failed::isDue);
     }
 
     /** Called once a second. Returns the replaced instances that can be destroyed now. */
@@ -230,7 +210,7 @@ public final class ConfigContext implements InjectableContext {
 
     /** Whether one of the methods that are called once a second may have something to do. */
     boolean hasWork() {
-        return round != null || !replaced.isEmpty() || stale().findAny().isPresent();
+        return !replaced.isEmpty() || stale().findAny().isPresent();
     }
 
     private Stream<Creation> used() {
@@ -245,16 +225,31 @@ public final class ConfigContext implements InjectableContext {
         return slots.values().stream().flatMap(it -> Stream.ofNullable(it.stale()));
     }
 
-    /** Describes the bean that is being created now, by any thread. */
+    /** The bean that this thread creates now; null if there is none. */
+    public @Nullable InjectableBean<?> beanInCreation() {
+        Creation creation = creation();
+        return creation == null ? null : creation.bean;
+    }
+
+    @Nullable
+    Creation creation() {
+        Round round = round();
+        return round == null ? null : round.creation();
+    }
+
+    /** Describes the bean whose instance is being replaced now. */
     public String creating() {
-        Round running = round;
-        Creation creation = running == null ? null : running.creation();
+        Round round = replacing;
+        Creation creation = round == null ? null : round.creation();
         return creation == null ? "beans" : Creation.describe(creation.bean);
     }
 
     /** Destroys each instance before those that it was made from. */
     @Override
     public void destroy() {
+        synchronized (this) {
+            isDestroyed = true;
+        }
         Stream.concat(used(), replaced.take(it -> true).stream()).sorted(Comparator.comparing(Creation::order).reversed())
                 .forEach(Creation::destroy);
     }
@@ -265,8 +260,9 @@ public final class ConfigContext implements InjectableContext {
         Creation used = slots.getOrDefault(bean, Slot.EMPTY).used();
         if (used != null) {
             used.isDiscarded = true;
-            if (creation() == null) {
-                create(List.of(used.bean), WAIT_SECONDS_MAX);
+            CompletableFuture<Void> done = catchUp.get();
+            if (round() == null) {
+                done.join();
             }
         }
     }

@@ -45,9 +45,9 @@ public final class LiveMappings {
     public static final class Current implements BeanCreator<Object> {
         @Override
         public Object create(SyntheticCreationalContext<Object> context) {
-            RunningConfig sources = ConfigContext.ofApplication().sources();
-            return sources == null ? fromStartup(type(context), prefix(context))
-                    : sources.values().mapped(type(context), prefix(context));
+            RunningConfig config = ConfigContext.ofApplication().config();
+            return config == null ? fromStartup(type(context), prefix(context))
+                    : config.values().mapped(type(context), prefix(context));
         }
     }
 

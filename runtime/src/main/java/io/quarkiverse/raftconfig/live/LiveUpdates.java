@@ -61,12 +61,12 @@ public class LiveUpdates {
     private Thread thread(String name, Runnable task) {
         Thread thread = new Thread(task, "raft-config-" + name);
         thread.setDaemon(true);
-        thread.setContextClassLoader(sources().application());
+        thread.setContextClassLoader(config().application());
         return thread;
     }
 
-    private RunningConfig sources() {
-        return Objects.requireNonNull(context.sources());
+    private RunningConfig config() {
+        return Objects.requireNonNull(context.config());
     }
 
     /**
@@ -74,13 +74,14 @@ public class LiveUpdates {
      *
      * @param allMappings whether each injected mapping follows, and not only those of {@link ConfigScoped} beans
      */
-    public void begin(RunningConfig sources, boolean allMappings) {
-        context.useSources(sources);
+    public void begin(RunningConfig config, boolean allMappings) {
+        context.use(config, this::catchUp);
         Arc.container().select(LiveExtension.class)
                 .forEach(part -> part.start().forEach(it -> settings.add(new FollowedSetting<>(it))));
         followSettings();
-        // This also replaces what was created before the configuration was complete.
-        inRequest(() -> context.create(beans(it -> allMappings && Creation.isMapping(it)), START_SECONDS_MAX));
+        // Replaces what was created before the configuration was complete.
+        inRequest(() -> context.follow(null));
+        beans(it -> allMappings && Creation.isMapping(it)).forEach(context::createFirst);
     }
 
     /**
@@ -90,11 +91,13 @@ public class LiveUpdates {
      * @throws RuntimeException if a bean with the annotation can't be created
      */
     public void complete(boolean all) {
-        inRequest(() -> context.start(beans(Creation::isAnnotated), this::catchUp));
+        inRequest(() -> beans(Creation::isAnnotated).forEach(context::require));
         synchronized (this) {
             isFollowing = true;
         }
-        context.create(beans(it -> all && !Creation.isMapping(it) && !Creation.isAnnotated(it)), START_SECONDS_MAX);
+        List<InjectableBean<?>> others = beans(it -> all && !Creation.isMapping(it) && !Creation.isAnnotated(it));
+        CompletableFuture.runAsync(() -> inRequest(() -> others.forEach(context::createFirst)), workers)
+                .thenCompose(created -> catchUp()).completeOnTimeout(null, START_SECONDS_MAX, TimeUnit.SECONDS).join();
     }
 
     private static List<InjectableBean<?>> beans(Predicate<InjectableBean<?>> which) {
@@ -133,8 +136,8 @@ public class LiveUpdates {
     }
 
     private void followSettings() {
-        SeenState state = sources().newest();
-        settings.forEach(it -> it.follow(sources().source(), state));
+        SeenState state = config().newest();
+        settings.forEach(it -> it.follow(config().source(), state));
     }
 
     private synchronized void beginRound() {
@@ -196,9 +199,14 @@ public class LiveUpdates {
         if (context.countDownToRetries()) {
             var unused = catchUp();
         }
-        List<Creation> unused = context.takeUnused();
+        destroyUnused();
+    }
+
+    /** After {@link #stop}, they stay for {@link #destroyBeans}. */
+    private synchronized void destroyUnused() {
+        List<Creation> unused = isFollowing ? context.takeUnused() : List.of();
         if (!unused.isEmpty()) {
-            inBackground(() -> unused.forEach(Creation::destroy));
+            workers.execute(() -> unused.forEach(Creation::destroy));
         }
     }
 
@@ -223,6 +231,7 @@ public class LiveUpdates {
         isFollowing = false;
         timer.shutdown();
         workers.shutdown();
+        Stream.of(running, waiting).filter(Objects::nonNull).forEach(it -> it.complete(null));
     }
 
     public void destroyBeans() {

@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.live;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,9 +37,10 @@ final class Round {
     private static final int OUTDATED_SECONDS_MAX = 5;
 
     private final Map<Contextual<?>, Slot> before;
-    private final @Nullable RunningConfig sources;
+    private final @Nullable RunningConfig config;
     private final @Nullable SeenState state;
-    private final Collection<InjectableBean<?>> wanted;
+    /** The bean that gets its first instance; null in a round that replaces instances. */
+    private final @Nullable InjectableBean<?> first;
     private final Map<InjectableBean<?>, Slot> resolved = new ConcurrentHashMap<>();
     private final Set<InjectableBean<?>> resolving = new HashSet<>();
     /** The innermost first. Guarded by this, like the next two. */
@@ -52,40 +52,42 @@ final class Round {
     private record Attempt(Creation creation, boolean isRetry, AtomicInteger seconds) {
     }
 
-    /**
-     * @param sources null if the configuration is not complete yet
-     * @param wanted beans that may have no instance yet. It tries to create these even if the same values have just failed
-     */
-    Round(Map<Contextual<?>, Slot> before, @Nullable RunningConfig sources, Collection<InjectableBean<?>> wanted) {
-        this(before, sources, sources == null ? null : sources.newest(), wanted);
-    }
-
-    private Round(Map<Contextual<?>, Slot> before, @Nullable RunningConfig sources, @Nullable SeenState state,
-            Collection<InjectableBean<?>> wanted) {
+    private Round(Map<Contextual<?>, Slot> before, @Nullable RunningConfig config, @Nullable SeenState state,
+            @Nullable InjectableBean<?> first) {
         this.before = before;
-        this.sources = sources;
+        this.config = config;
         this.state = state;
-        this.wanted = wanted;
+        this.first = first;
+    }
+
+    static Round ofChange(Map<Contextual<?>, Slot> before, RunningConfig config) {
+        return new Round(before, config, config.newest(), null);
     }
 
     /**
-     * @return the slots of all beans
+     * It replaces no instance, but also creates the beans without one that {@code bean} calls.
+     *
+     * @param config null if the configuration is not complete yet
+     */
+    static Round ofFirstInstance(InjectableBean<?> bean, Map<Contextual<?>, Slot> before, @Nullable RunningConfig config) {
+        return new Round(before, config, config == null ? null : config.newest(), bean);
+    }
+
+    /**
+     * @return the slots of the beans that it has looked at
      * @throws CancellationException if it was given up
      */
     Map<Contextual<?>, Slot> run() {
         thread = Thread.currentThread();
-        wanted.forEach(this::resolve);
-        before.keySet().forEach(it -> resolve((InjectableBean<?>) it));
+        (first == null ? before.keySet() : Set.of(first)).forEach(it -> resolve((InjectableBean<?>) it));
         return new HashMap<>(resolved);
     }
 
-    Collection<InjectableBean<?>> wanted() {
-        return wanted;
+    Slot slotBefore(Contextual<?> bean) {
+        return before.getOrDefault(bean, Slot.EMPTY);
     }
 
-    boolean isOnThisThread() {
-        return thread == Thread.currentThread();
-    }
+    
 
     @Nullable
     SeenState state() {
@@ -125,7 +127,7 @@ final class Round {
             throw new CreationException(Creation.describe(bean) + " is called while it is being created");
         }
         try {
-            slot = next(bean, before.getOrDefault(bean, Slot.EMPTY));
+            slot = next(bean, slotBefore(bean));
             resolved.put(bean, slot);
             return slot;
         } finally {
@@ -136,7 +138,9 @@ final class Round {
     private Slot next(InjectableBean<?> bean, Slot last) {
         Creation used = last.used();
         Slot.Failed failed = last.failed();
-        if (used != null && !isOutdated(used)) {
+        if (first != null) {
+            return used != null ? last : create(bean, last, failed != null && !isOutdated(failed.creation()));
+        } else if (used != null && !isOutdated(used)) {
             // The values may have changed back after a failure.
             return failed == null ? last : new Slot(used, null);
         }
@@ -145,7 +149,7 @@ final class Round {
             return create(bean, Slot.EMPTY, false);
         }
         boolean isRetry = failed != null && !isOutdated(failed.creation());
-        return failed != null && isRetry && !failed.isDue(used == null && wanted.contains(bean)) ? last : create(bean, last, isRetry);
+        return failed != null && isRetry && (used == null || !failed.isDue()) ? last : create(bean, last, isRetry);
     }
 
     private boolean isOutdated(Creation creation) {
@@ -158,7 +162,7 @@ final class Round {
     }
 
     private Slot create(InjectableBean<?> bean, Slot last, boolean isRetry) {
-        Creation creation = new Creation(bean, sources == null ? null : new Inputs(sources.source()));
+        Creation creation = new Creation(bean, config == null ? null : new Inputs(config.source()));
         synchronized (this) {
             if (isGivenUp) {
                 throw new CancellationException();
@@ -205,10 +209,10 @@ final class Round {
         isGivenUp = true;
         Objects.requireNonNull(thread).interrupt();
         InjectableBean<?> bean = attempt.creation.bean;
-        Round next = new Round(before, sources, state, wanted);
+        Round next = new Round(before, config, state, first);
         next.resolved.putAll(resolved);
         next.created.addAll(created);
-        next.resolved.put(bean, before.getOrDefault(bean, Slot.EMPTY).withFailure(attempt.creation,
+        next.resolved.put(bean, slotBefore(bean).withFailure(attempt.creation,
                 "its creation has not ended within " + (attempt.seconds.get() - 1) + " seconds", attempt.isRetry));
         return next;
     }

@@ -22,8 +22,8 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
      */
     record Failed(Creation creation, Stale stale, int times, AtomicInteger secondsLeft) {
         /** A creation that hangs is not repeated: each attempt would keep a thread. */
-        boolean isDue(boolean isWanted) {
-            return (isWanted || secondsLeft.get() <= 0) && !creation.isRunning();
+        boolean isDue() {
+            return secondsLeft.get() <= 0 && !creation.isRunning();
         }
     }
 
@@ -51,6 +51,6 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
     RuntimeException missing() {
         Throwable failure = failed == null ? null : failed.creation.failure();
         return failure instanceof RuntimeException its ? its
-                : new CreationException("A @ConfigScoped bean has no instance: " + (failed == null ? "it is still being created" : failed.stale), failure);
+                : new CreationException("A @ConfigScoped bean has no instance: " + (failed == null ? "the application has stopped" : failed.stale), failure);
     }
 }

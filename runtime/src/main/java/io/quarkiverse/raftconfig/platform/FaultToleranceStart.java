@@ -10,6 +10,7 @@ import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkus.smallrye.faulttolerance.runtime.QuarkusFaultToleranceOperationProvider;
 import io.smallrye.faulttolerance.config.FaultToleranceMethods;
 import io.smallrye.faulttolerance.config.FaultToleranceOperation;
+import io.smallrye.faulttolerance.core.util.Durations;
 
 /** Lets SmallRye Fault Tolerance read and validate the settings of each guarded method again. */
 public class FaultToleranceStart implements ExtensionStart {
@@ -40,7 +41,28 @@ public class FaultToleranceStart implements ExtensionStart {
                     // It reads some attributes only at the first call.
                     operation.materialize();
                     operation.validate();
+                    convertTimes(operation);
                 }, CLASSES);
+    }
+
+    /** It does that at the first call, and does not support every unit. */
+    private static void convertTimes(FaultToleranceOperation operation) {
+        if (operation.hasTimeout()) {
+            Durations.timeInMillis(operation.getTimeout().value(), operation.getTimeout().unit());
+        }
+        if (operation.hasRetry()) {
+            var retry = operation.getRetry();
+            Durations.timeInMillis(retry.delay(), retry.delayUnit());
+            Durations.timeInMillis(retry.jitter(), retry.jitterDelayUnit());
+            Durations.timeInMillis(retry.maxDuration(), retry.durationUnit());
+        }
+        if (operation.hasCircuitBreaker()) {
+            Durations.timeInMillis(operation.getCircuitBreaker().delay(), operation.getCircuitBreaker().delayUnit());
+        }
+        if (operation.hasRateLimit()) {
+            Durations.timeInMillis(operation.getRateLimit().window(), operation.getRateLimit().windowUnit());
+            Durations.timeInMillis(operation.getRateLimit().minSpacing(), operation.getRateLimit().minSpacingUnit());
+        }
     }
 
     private static Method method(FaultToleranceOperation operation) {

@@ -45,16 +45,19 @@ public class LiveRestClients implements RestClientListener, ExtensionStart {
     public void onNewClient(Class<?> type, RestClientBuilder builder) {
         ConfigContext context = ConfigContext.ofApplication();
         Bean<?> bean = context.beanInCreation();
-        RunningConfig sources = context.sources();
+        RunningConfig running = context.config();
         // A client that the application builds itself has settings of its own.
-        if (sources == null || bean == null || interfaces(bean).noneMatch(type::equals)) {
+        if (running == null || bean == null || interfaces(bean).noneMatch(type::equals)) {
             return;
         }
-        prefixesOfHeaders(type).forEach(sources.values()::dependOnNamesBelow);
-        Map<String, String> headers = headers(own(type));
+        prefixesOfHeaders(type).forEach(running.values()::dependOnNamesBelow);
+        // Quarkus gives the defaults only to a client without headers of its own. A stored one must not take them away.
+        Map<String, String> headers = running.source().without(() -> headers(own(type))).isEmpty() ? headers(ALL)
+                : new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        headers.putAll(headers(own(type)));
         builder.baseUri(address(type)).connectTimeout(millis(type, "connect-timeout"), TimeUnit.MILLISECONDS)
                 .readTimeout(millis(type, "read-timeout"), TimeUnit.MILLISECONDS)
-                .property(HEADERS, headers.isEmpty() ? headers(ALL) : headers);
+                .property(HEADERS, headers);
     }
 
     @Override

@@ -30,7 +30,7 @@ public class LiveLifecycle {
     /** After the scheduler has started. */
     void begin(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) StartupEvent event, RaftConfigBuildTimeConfig config) {
         RaftConfigHolder.ifRunning(node -> {
-            updates.begin(node.sources(), config.follows(Live.MAPPINGS));
+            updates.begin(node.config(), config.follows(Live.MAPPINGS));
             node.liveValues().alsoStale(updates::describeStale);
             node.uses().alsoLive(updates::follows);
             node.afterEachChange(updates::catchUp);

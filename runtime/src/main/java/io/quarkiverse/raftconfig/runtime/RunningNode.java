@@ -334,7 +334,7 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
         return Objects.requireNonNull(uses);
     }
 
-    RunningConfig sources() {
+    RunningConfig config() {
         return new RunningConfig(Objects.requireNonNull(source), values().state(), liveValues(), application());
     }
 

@@ -40,6 +40,7 @@ class FaultToleranceTest {
     void aValueThatWouldPreventTheNextStartIsRejected() {
         Api.put(METHOD + "timeout.value", "2s").expect(422);
         Api.put(METHOD + "timeout.unit", "moments").expect(422);
+        Api.put(METHOD + "timeout.unit", "FOREVER").expect(422);
         assertThat(Api.put(METHOD + "retry.max-retries", "-2").expect(422).text()).contains("Fault Tolerance for");
         assertThat(Api.put("quarkus.fault-tolerance.global.retry.delay", "999999999").expect(422).text())
                 .contains("Fault Tolerance for");

@@ -108,6 +108,15 @@ class ClientsTest {
     }
 
     @Test
+    void aStoredHeaderOfOneClientLeavesItTheDefaultHeaders() {
+        write("quarkus.rest-client.headers.X-Tenant", "all");
+        write("quarkus.rest-client.bank.headers.X-Other", "1");
+
+        assertThat(echo()).isEqualTo("/first/echo all");
+        Api.removeAll("headers");
+    }
+
+    @Test
     void aSecondNameOfAStoredSettingIsRejected() {
         assertThat(Api.put("bank/mp-rest/uri", server.address("second")).expect(422).text()).contains("same setting as " + URL);
     }
