@@ -22,7 +22,8 @@ import io.quarkus.arc.processor.DotNames;
 import io.smallrye.config.ConfigMapping;
 
 /**
- * Decides by the declarations of a class whether its bean can be created anew without harm. If in doubt, the bean keeps its scope. It does not read
+ * Decides by the declarations of a class whether its bean can be created anew without harm. If in doubt, the bean keeps its
+ * scope. It does not read
  * bytecode, so it does not see that a method assigns an injected field.
  */
 final class BeanClasses {
@@ -78,7 +79,8 @@ final class BeanClasses {
             return scopes.equals(List.of(DotNames.APPLICATION_SCOPED)) || scopes.equals(List.of(DotNames.SINGLETON));
         }
         // The default scope of a REST resource.
-        return isResource(type) && supertypes(type).flatMap(it -> it.declaredAnnotations().stream()).map(AnnotationInstance::name)
+        return isResource(type)
+                && supertypes(type).flatMap(it -> it.declaredAnnotations().stream()).map(AnnotationInstance::name)
                         .noneMatch(it -> state.givesScope(it) || it.withoutPackagePrefix().equals("RegisterRestClient"));
     }
 
@@ -157,7 +159,8 @@ final class BeanClasses {
         }
         return classes.stream().filter(this::isInjected).flatMap(it -> it.fields().stream())
                 .filter(it -> !Modifier.isPrivate(it.flags()) && !Modifier.isStatic(it.flags())).findFirst()
-                .map(it -> "it is a singleton, and other classes may read its field " + it.name() + ", which a proxy would not have")
+                .map(it -> "it is a singleton, and other classes may read its field " + it.name()
+                        + ", which a proxy would not have")
                 .orElse(null);
     }
 

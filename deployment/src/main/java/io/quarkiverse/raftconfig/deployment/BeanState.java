@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 import io.quarkus.arc.processor.BuiltinScope;
 import io.quarkus.arc.processor.DotNames;
 import io.smallrye.config.ConfigMapping;
-import org.eclipse.microprofile.config.Config;
 
 /** Finds state that a new instance of a bean would lose: a field that is neither injected nor final and immutable. */
 final class BeanState {
@@ -78,7 +78,8 @@ final class BeanState {
     }
 
     private boolean isConfiguration(Type type) {
-        return type.kind() == Type.Kind.CLASS && (type.name().equals(DotName.createSimple(Config.class)) || isMarked(type.name(), DotName.createSimple(ConfigMapping.class)));
+        return type.kind() == Type.Kind.CLASS && (type.name().equals(DotName.createSimple(Config.class))
+                || isMarked(type.name(), DotName.createSimple(ConfigMapping.class)));
     }
 
     private static Stream<MethodParameterInfo> injectedParameters(ClassInfo type) {

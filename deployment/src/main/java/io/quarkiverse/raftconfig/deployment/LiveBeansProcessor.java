@@ -107,8 +107,8 @@ public final class LiveBeansProcessor {
                 .when(it -> it.hasAnnotation(REST_CLIENT)
                         && (it.hasAnnotation(DotNames.APPLICATION_SCOPED) || it.hasAnnotation(DotNames.SINGLETON))
                         && index.getIndex().getClassByName(it.declaration().asClass().name()) == null
- && !hasSubResource(it.declaration().asClass(), index.getComputingIndex()))
- .transform(it -> {
+                        && !hasSubResource(it.declaration().asClass(), index.getComputingIndex()))
+                .transform(it -> {
                     changeScope(it);
                     it.add(CountsCalls.class);
                 })));
@@ -121,8 +121,9 @@ public final class LiveBeansProcessor {
 
     /** A caller may keep a sub-resource for good. It would fail when its client is closed. */
     private static boolean hasSubResource(ClassInfo client, IndexView index) {
-        return client.methods().stream().map(MethodInfo::returnType).filter(it -> it.kind() == Type.Kind.CLASS || it.kind() == Type.Kind.PARAMETERIZED_TYPE)
-.map(it -> index.getClassByName(it.name()))
+        return client.methods().stream().map(MethodInfo::returnType)
+                .filter(it -> it.kind() == Type.Kind.CLASS || it.kind() == Type.Kind.PARAMETERIZED_TYPE)
+                .map(it -> index.getClassByName(it.name()))
                 .anyMatch(it -> it != null && it.isInterface() && it.annotations().stream()
                         .anyMatch(annotation -> annotation.name().toString().startsWith("jakarta.ws.rs.")));
     }

@@ -31,7 +31,8 @@ public final class RestClientNamesProcessor {
         if (!config.follows(RaftConfigBuildTimeConfig.Live.REST_CLIENTS)) {
             return List.of();
         }
-        return beans.getContext().beans().classBeans().withScope(ConfigScoped.class).withQualifier(LiveBeansProcessor.REST_CLIENT).stream()
+        return beans.getContext().beans().classBeans().withScope(ConfigScoped.class)
+                .withQualifier(LiveBeansProcessor.REST_CLIENT).stream()
                 .flatMap(bean -> bean.getImplClazz().interfaceNames().stream()).distinct()
                 .map(index.getIndex()::getClassByName).filter(Objects::nonNull)
                 .filter(it -> it.hasDeclaredAnnotation(RestClientDeclarations.REGISTERED))

@@ -18,7 +18,7 @@ class ConfigScopedObserverTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
             .assertException(failure -> assertThat(failure).hasStackTraceContaining("Bank is @ConfigScoped")
-.hasStackTraceContaining("Shop is @ConfigScoped").hasStackTraceContaining("use @PostConstruct instead"));
+                    .hasStackTraceContaining("Shop is @ConfigScoped").hasStackTraceContaining("use @PostConstruct instead"));
 
     @Test
     void anObserverOfTheStartFailsTheBuild() {

@@ -1,17 +1,16 @@
 package io.quarkiverse.raftconfig.deployment;
 
-import io.quarkiverse.raftconfig.ConfigScoped;
-import java.util.concurrent.CompletableFuture;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.logging.LogRecord;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.Changes;
+import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkiverse.raftconfig.schema.Effect;
@@ -28,7 +28,6 @@ import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.runtime.StartupEvent;
-import jakarta.enterprise.event.Observes;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;

@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.live;
 
-import java.util.function.Supplier;
-
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import jakarta.interceptor.InvocationContext;
@@ -98,7 +97,9 @@ final class Calls {
         return declared == InputStream.class ? new Body((InputStream) result) : result;
     }
 
-    /** A caller may keep a {@code Uni} or {@code Multi}, and subscribe to it at any time. Then the current instance serves it. */
+    /**
+     * A caller may keep a {@code Uni} or {@code Multi}, and subscribe to it at any time. Then the current instance serves it.
+     */
     private Object repeated(InvocationContext call) {
         Object instance = current.get();
         if (instance == null || instance == call.getTarget()) {

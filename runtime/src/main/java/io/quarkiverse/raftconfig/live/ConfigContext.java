@@ -1,8 +1,6 @@
 package io.quarkiverse.raftconfig.live;
 
-import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.source.Inputs;
-import io.quarkiverse.raftconfig.state.SeenState;
+import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,17 +11,19 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-
-import java.lang.annotation.Annotation;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import jakarta.enterprise.context.spi.Contextual;
 import jakarta.enterprise.context.spi.CreationalContext;
 
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.source.Inputs;
+import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.arc.InjectableContext;
@@ -36,10 +36,11 @@ import io.quarkus.arc.InjectableContext;
  * constructor may be waiting for this very thread.
  */
 public final class ConfigContext implements InjectableContext {
+    private static final ThreadLocal<@Nullable Round> OF_THREAD = new ThreadLocal<>();
+
     private final Replaced replaced = new Replaced();
     private final Map<Contextual<?>, Lock> firstCreations = new ConcurrentHashMap<>();
-    private final ThreadLocal<@Nullable Round> ofThread = new ThreadLocal<>();
-    /** How many threads run a round. Usually none does, and a call does not need {@link #ofThread}. */
+    /** How many threads run a round. Usually none does, and a call does not need {@link #OF_THREAD}. */
     private final AtomicInteger rounds = new AtomicInteger();
     /** Never changed after it was published. */
     private volatile Map<Contextual<?>, Slot> slots = Map.of();
@@ -137,18 +138,18 @@ public final class ConfigContext implements InjectableContext {
     }
 
     private Map<Contextual<?>, Slot> run(Round round) {
-        ofThread.set(round);
+        OF_THREAD.set(round);
         rounds.incrementAndGet();
         try {
             return round.run();
         } finally {
             rounds.decrementAndGet();
-            ofThread.remove();
+            OF_THREAD.remove();
         }
     }
 
     private @Nullable Round round() {
-        return rounds.get() == 0 ? null : ofThread.get();
+        return rounds.get() == 0 ? null : OF_THREAD.get();
     }
 
     private void publish(Round round, Map<Contextual<?>, Slot> result) {

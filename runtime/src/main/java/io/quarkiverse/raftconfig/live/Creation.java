@@ -108,7 +108,9 @@ final class Creation {
         return bean.getQualifiers().stream().anyMatch(LiveMappings.Newest.class::isInstance);
     }
 
-    /** Whether the bean has the annotation. If not, it has the scope from the setting {@code live}, and must not fail the start. */
+    /**
+     * Whether the bean has the annotation. If not, it has the scope from the setting {@code live}, and must not fail the start.
+     */
     static boolean isAnnotated(InjectableBean<?> bean) {
         return bean.getKind() == InjectableBean.Kind.PRODUCER_METHOD
                 || Stream.concat(Stream.of(bean.getBeanClass()), bean.getStereotypes().stream())

@@ -87,8 +87,6 @@ final class Round {
         return before.getOrDefault(bean, Slot.EMPTY);
     }
 
-    
-
     @Nullable
     SeenState state() {
         return state;

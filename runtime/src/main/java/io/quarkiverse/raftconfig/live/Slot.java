@@ -51,6 +51,7 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
     RuntimeException missing() {
         Throwable failure = failed == null ? null : failed.creation.failure();
         return failure instanceof RuntimeException its ? its
-                : new CreationException("A @ConfigScoped bean has no instance: " + (failed == null ? "the application has stopped" : failed.stale), failure);
+                : new CreationException("A @ConfigScoped bean has no instance: "
+                        + (failed == null ? "the application has stopped" : failed.stale), failure);
     }
 }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * rejected, and if an old log or snapshot has one, the application does not see it. The same holds for names to which settings
  * of the application's security refer. They are found while the application starts.
  * <p>
- * There are two exceptions: administrators may write log levels, and {@link StorableSettings} are only protected on request. A rule
+ * There are two exceptions: administrators may write log levels, and {@link StorableSettings} are only protected on request. A
+ * rule
  * for one name of such a setting holds for all of them.
  * <p>
  * What a setting needs, the names need to which it refers: otherwise {@code payments.limit=${bank.limit}} would be a way around

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.name;
 import java.util.Comparator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
 import org.jspecify.annotations.Nullable;
 
 /** How close two names are, to suggest the right one. */

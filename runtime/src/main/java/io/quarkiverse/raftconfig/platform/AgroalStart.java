@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.platform;
 
 import java.time.Duration;
-
 import java.util.List;
 
 import io.agroal.api.configuration.supplier.AgroalConnectionPoolConfigurationSupplier;

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.live.LiveSetting;
 import io.quarkiverse.raftconfig.live.LiveExtension;
+import io.quarkiverse.raftconfig.live.LiveSetting;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkus.cache.CacheManager;
 import io.quarkus.cache.CaffeineCache;

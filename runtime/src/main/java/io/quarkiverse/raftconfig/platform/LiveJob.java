@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.platform;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -13,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import io.quarkus.scheduler.Scheduled.SkipPredicate;
 import io.quarkus.scheduler.ScheduledExecution;

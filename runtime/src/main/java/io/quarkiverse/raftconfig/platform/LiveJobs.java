@@ -14,8 +14,8 @@ import jakarta.enterprise.inject.spi.BeanManager;
 
 import com.cronutils.model.CronType;
 
-import io.quarkiverse.raftconfig.live.LiveSetting;
 import io.quarkiverse.raftconfig.live.LiveExtension;
+import io.quarkiverse.raftconfig.live.LiveSetting;
 import io.quarkus.arc.Arc;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduler;

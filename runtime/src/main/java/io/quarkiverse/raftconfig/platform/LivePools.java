@@ -7,8 +7,8 @@ import jakarta.enterprise.inject.Any;
 
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionPoolConfiguration;
-import io.quarkiverse.raftconfig.live.LiveSetting;
 import io.quarkiverse.raftconfig.live.LiveExtension;
+import io.quarkiverse.raftconfig.live.LiveSetting;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.arc.Arc;

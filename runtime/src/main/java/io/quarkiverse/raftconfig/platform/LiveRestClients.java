@@ -1,13 +1,12 @@
 package io.quarkiverse.raftconfig.platform;
 
-import java.util.Comparator;
-import java.util.TreeMap;
-
 import java.net.URI;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -124,7 +123,8 @@ public class LiveRestClients implements RestClientListener, ExtensionStart {
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         config().getMapKeys(prefix + "headers").entrySet().stream()
                 .sorted(Comparator.comparingInt(it -> config().getConfigValue(it.getValue()).getSourceOrdinal()))
-                .forEach(it -> config().getOptionalValue(it.getValue(), String.class).ifPresent(value -> headers.put(it.getKey(), value)));
+                .forEach(it -> config().getOptionalValue(it.getValue(), String.class)
+                        .ifPresent(value -> headers.put(it.getKey(), value)));
         if (headers.values().stream().anyMatch(it -> it.contains("\r") || it.contains("\n"))) {
             throw new IllegalArgumentException("A header of " + prefix + "headers has a line break");
         }

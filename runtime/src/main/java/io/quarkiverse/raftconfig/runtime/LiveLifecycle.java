@@ -9,11 +9,11 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
 
+import org.eclipse.microprofile.config.ConfigProvider;
+
 import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
-import org.eclipse.microprofile.config.ConfigProvider;
-
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;

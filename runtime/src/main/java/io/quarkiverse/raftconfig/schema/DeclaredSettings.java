@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.quarkiverse.raftconfig.name.StorableSettings;
 import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.name.StorableSettings;
 
 /** The {@link StorableSettings} of a build: its declarations with {@link Trait#SETTING}. Immutable. */
 public final class DeclaredSettings implements StorableSettings {
@@ -21,7 +21,9 @@ public final class DeclaredSettings implements StorableSettings {
 
     @Override
     public List<Setting> settingsOf(String name) {
-        return byPlace.isEmpty() ? List.of() : schema.declarationsOf(name).stream().filter(it -> it.has(Trait.SETTING)).map(it -> setting(name, it)).toList();
+        return byPlace.isEmpty() ? List.of()
+                : schema.declarationsOf(name).stream().filter(it -> it.has(Trait.SETTING)).map(it -> setting(name, it))
+                        .toList();
     }
 
     /** Each key of a map is a setting, such as each header in {@code headers.*}. */

@@ -1,8 +1,5 @@
 package io.quarkiverse.raftconfig.schema;
 
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.name.Typos;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +10,8 @@ import jakarta.validation.Validator;
 
 import org.eclipse.microprofile.config.spi.Converter;
 
+import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.name.Typos;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
 import io.smallrye.config.SmallRyeConfig;
 
@@ -89,7 +88,8 @@ public final class DeclaredValues {
     }
 
     private String unmapped(String name, MappingRoot root) {
-        String nearest = Typos.nearest(Name.of(name).withoutProfile(), schema.declarations().stream().map(Declaration::name), it -> true);
+        String nearest = Typos.nearest(Name.of(name).withoutProfile(), schema.declarations().stream().map(Declaration::name),
+                it -> true);
         return "is not one of the properties below " + root.prefix() + " that " + root.declaredIn() + " maps"
                 + (nearest == null ? "" : " (did you mean " + nearest + "?)") + "; "
                 + VALIDATE_UNKNOWN + "=false in the application permits it";

@@ -1,9 +1,10 @@
 package io.quarkiverse.raftconfig.schema;
 
+import java.util.List;
+
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.state.ImaginedState;
-import java.util.List;
 
 /**
  * Only one name of a setting may be stored. With two, a rule of Quarkus would choose one, and writes of the other would do

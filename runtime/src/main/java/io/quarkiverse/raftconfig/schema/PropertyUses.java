@@ -20,8 +20,6 @@ import io.quarkiverse.raftconfig.source.SeenReads;
  */
 public final class PropertyUses {
 
-    
-
     private final Schema schema;
     private final SeenReads seen;
     private final Readers readers;
@@ -145,7 +143,8 @@ public final class PropertyUses {
     public @Nullable String nearest(String name) {
         Name parsed = Name.of(name);
         String plain = parsed.withoutProfile();
-        String nearest = Typos.nearest(plain, Stream.concat(schema.declarations().stream().map(Declaration::name), readAtStart.stream()),
+        String nearest = Typos.nearest(plain,
+                Stream.concat(schema.declarations().stream().map(Declaration::name), readAtStart.stream()),
                 it -> !names.isProtected(it));
         return nearest == null ? null : name.substring(0, name.length() - plain.length()) + nearest;
     }

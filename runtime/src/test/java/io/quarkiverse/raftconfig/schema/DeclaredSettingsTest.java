@@ -115,8 +115,7 @@ class DeclaredSettingsTest {
         for (NameRules rules : List.of(NameRules.DEFAULTS, new NameRules(null, NameRules.matching(List.of("pin"))))) {
             assertThat(List.of("Authorization", "\"cookie\"", "Proxy-Authorization", "X-API-Key", "Ocp-Apim-Subscription-Key"))
                     .allMatch(header -> rules.isSecret("quarkus.rest-client.headers." + header)
-                            && rules.isSecret("%orders.quarkus.rest-client.\"a.B\".headers." + header)
-                            );
+                            && rules.isSecret("%orders.quarkus.rest-client.\"a.B\".headers." + header));
             assertThat(List.of("quarkus.rest-client.auth.headers.Accept", "shop.headers.Authorization"))
                     .noneMatch(rules::isSecret);
         }

@@ -18,7 +18,10 @@ import org.openjdk.jmh.annotations.Warmup;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.Quarkus;
 
-/** A call of a bean through its proxy. It starts the application of {@code integration-tests/live}, which must be on the class path. */
+/**
+ * A call of a bean through its proxy. It starts the application of {@code integration-tests/live}, which must be on the class
+ * path.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

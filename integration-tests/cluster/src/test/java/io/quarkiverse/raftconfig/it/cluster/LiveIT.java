@@ -1,9 +1,5 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
-import java.util.HashSet;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-
 import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.directory;
 import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.required;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,15 +9,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three replicas and a follower with a {@code @ConfigScoped} bean whose constructor throws, hangs or is slow, and with a REST client. */
+/**
+ * Three replicas and a follower with a {@code @ConfigScoped} bean whose constructor throws, hangs or is slow, and with a REST
+ * client.
+ */
 @Tag("thorough")
 class LiveIT {
     private static final String OPENING = "drawer.opening";
@@ -75,7 +77,8 @@ class LiveIT {
         Api.write(writer, OPENING, THROWS);
         awaitEverywhere("500", 1);
         Api.write(writer, OPENING, "2h");
-        await().atMost(Cluster.START_TIMEOUT).until(() -> all.stream().allMatch(it -> it.logTail(20).contains("opens in PT2H")));
+        await().atMost(Cluster.START_TIMEOUT)
+                .until(() -> all.stream().allMatch(it -> it.logTail(20).contains("opens in PT2H")));
         all.forEach(it -> assertThat(it.get("/drawer").body()).isEqualTo("500"));
 
         // and the correction arrives, though it is slow and the former constructor still hangs
@@ -94,7 +97,8 @@ class LiveIT {
             await().atMost(Cluster.START_TIMEOUT).until(() -> failing().isEmpty());
 
             // when an address is tried at which there is no bank
-            CompletableFuture<Reply> trial = CompletableFuture.supplyAsync(() -> Api.tryOut(writer, Map.of(BANK, bank.wrong())));
+            CompletableFuture<Reply> trial = CompletableFuture
+                    .supplyAsync(() -> Api.tryOut(writer, Map.of(BANK, bank.wrong())));
             Set<Replica> harmed = new HashSet<>();
             while (!trial.isDone()) {
                 harmed.addAll(failing());

@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.it.live.beans;
 
-import io.smallrye.mutiny.Uni;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -25,10 +23,9 @@ import java.util.stream.Stream;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
-import io.quarkiverse.raftconfig.it.live.Stock;
 import jakarta.inject.Inject;
 
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,11 +35,13 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.it.live.Api;
+import io.quarkiverse.raftconfig.it.live.Stock;
 import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.helpers.test.AssertSubscriber;
 import io.vertx.core.http.HttpServerResponse;
 
