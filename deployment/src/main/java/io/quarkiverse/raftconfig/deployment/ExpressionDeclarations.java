@@ -32,6 +32,8 @@ final class ExpressionDeclarations {
     private static final ValueType TEXT = ValueType.of(String.class.getName());
     /** An attribute of Bean Validation, which has its own expressions. */
     private static final String MESSAGE = "message";
+    /** Libraries have such annotations, in which <code>${2}</code> stands for an argument. */
+    private static final String LOG_MESSAGES = "org.jboss.logging.annotations.";
     /** Its annotations may have {@code {name}} instead. */
     private static final String SCHEDULER = "io.quarkus.scheduler.";
     /** The attributes of {@code @Scheduled} that can follow changes. */
@@ -72,7 +74,9 @@ final class ExpressionDeclarations {
 
     private static List<Declaration> of(AnnotationInstance annotation, ClassInfo type, String member, boolean jobsFollow) {
         String kind = annotation.name().toString();
-        if (LOOKUPS.contains(kind)) {
+        if (kind.startsWith(LOG_MESSAGES)) {
+            return List.of();
+        } else if (LOOKUPS.contains(kind)) {
             return List.of(new Declaration(annotation.value("name").asString(), TEXT, true, false, type.name().toString(),
                     member, false, null, List.of()).with(Trait.LOOKED_UP));
         }
