@@ -9,6 +9,7 @@ import static io.quarkiverse.raftconfig.write.Rule.NEXT_START;
 import static io.quarkiverse.raftconfig.write.Rule.OTHER_APPLICATIONS;
 import static io.quarkiverse.raftconfig.write.Rule.PLANNABLE;
 import static io.quarkiverse.raftconfig.write.Rule.PROPOSABLE;
+import static io.quarkiverse.raftconfig.write.Rule.REMOVALS;
 import static io.quarkiverse.raftconfig.write.Rule.REQUIRED_TRIAL;
 import static io.quarkiverse.raftconfig.write.Rule.RESERVED_NAMES;
 import static io.quarkiverse.raftconfig.write.Rule.RIGHTS;
@@ -30,7 +31,8 @@ final class Policy {
     /** Whatever the kind: to a member, a rollback that was sent as a transaction looks like any other. */
     private static final List<Rule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, OTHER_APPLICATIONS);
     /** The application's own code may write what people may not. */
-    private static final Set<Rule> ONLY_OVER_HTTP = EnumSet.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS);
+    private static final Set<Rule> ONLY_OVER_HTTP = EnumSet.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS,
+            REMOVALS);
 
     private Policy() {
     }
@@ -48,7 +50,7 @@ final class Policy {
             case CHANGE -> List.of(TIMES, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
                     CONDITIONS, PLANNABLE, NEXT_START, TRIABLE, OTHER_APPLICATIONS);
             case IMPORT -> List.of(REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, IF_MATCH, PROPOSABLE, SIZE, NEW_VALUES, CONDITIONS,
-                    NEXT_START, TRIABLE, OTHER_APPLICATIONS);
+                    REMOVALS, NEXT_START, TRIABLE, OTHER_APPLICATIONS);
             case APPROVAL -> List.of(TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, TRIABLE, OTHER_APPLICATIONS);
             case BEGIN -> List.of(SIZE, NEW_VALUES, NEXT_START, OTHER_APPLICATIONS);
             // Going back needs neither a mapping that has the name, nor a check of the next start.

@@ -29,6 +29,8 @@ enum Rule {
 
     /** Conditions hold now, where the write would otherwise use up its idempotency key or be sent in vain. */
     CONDITIONS,
+    /** It removes at most as many properties as its {@link Guards} allow. */
+    REMOVALS,
     /** No other end is planned before a begin, and this node can read the values that an end restores. */
     PLANNABLE,
     /** The application on this node could still start (ADR 0095). */

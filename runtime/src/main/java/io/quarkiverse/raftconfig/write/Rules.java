@@ -52,6 +52,7 @@ final class Rules {
             case RIGHTS -> passing(write,
                     () -> write.rights().requireWrite(write.concerned().map(Change::name).distinct().toList()));
             case CONDITIONS -> passing(write, () -> checkConditions(write, basis));
+            case REMOVALS -> passing(write, () -> checkRemovals(write));
             case PLANNABLE -> passing(write, () -> checkPlannable(write, basis));
             case NEXT_START -> passing(write, () -> nextStart.check(write, basis));
             case TRIABLE -> passing(write, () -> checkTriable(write));
@@ -74,7 +75,7 @@ final class Rules {
             case PLANNABLE -> !write.schedule().isNow();
             case NEXT_START -> nextStart.mayReject(write);
             case TIMES, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NAMES, TYPES, NEW_VALUES, RIGHTS,
-                    TRIABLE, OTHER_APPLICATIONS ->
+                    REMOVALS, TRIABLE, OTHER_APPLICATIONS ->
                 false;
         });
     }
@@ -191,6 +192,15 @@ final class Rules {
             }
         } else if (!write.schedule().isNow() || transaction.changes().stream().anyMatch(it -> isGuard(it, write))) {
             Rejections.throwIfRejected(basis.preview(transaction), transaction);
+        }
+    }
+
+    private static void checkRemovals(Write write) {
+        List<Change> removals = write.changes().filter(it -> it.value() == null).toList();
+        if (removals.size() > write.guards().removalsMax()) {
+            throw Rejections.refused("maxRemovals", "is " + write.guards().removalsMax() + ", but the import would remove "
+                    + removals.size() + ": " + PropertyName.shortened(removals, Change::name)
+                    + ". Check the file, or raise maxRemovals");
         }
     }
 

@@ -22,7 +22,8 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
  * @param timeout without the time of the trial
  */
 public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable Target target, List<Change> internal,
-        Schedule schedule, @Nullable TrialBeforeWrite trial, WriteRights rights, Set<Option> options, Duration timeout) {
+        Schedule schedule, @Nullable TrialBeforeWrite trial, WriteRights rights, Guards guards, Set<Option> options,
+        Duration timeout) {
 
     public enum Origin {
         /** The HTTP API of this node, which may be a member or a follower. */
@@ -72,7 +73,8 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
 
     /** Now and for good, without a trial, by a caller with all rights. */
     public static Write of(Origin origin, Kind kind, Transaction transaction, Duration timeout) {
-        return new Write(origin, kind, transaction, null, List.of(), Schedule.NOW, null, WriteRights.ALL, Set.of(), timeout);
+        return new Write(origin, kind, transaction, null, List.of(), Schedule.NOW, null, WriteRights.ALL, Guards.NONE, Set.of(),
+                timeout);
     }
 
     /** For a transaction that is encoded already: its internal names are set apart from those of properties. */
@@ -82,19 +84,23 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
 
     /** @param its from which the changes follow; the transaction has none */
     public Write about(Target its) {
-        return new Write(origin, kind, transaction, its, internal, schedule, trial, rights, options, timeout);
+        return new Write(origin, kind, transaction, its, internal, schedule, trial, rights, guards, options, timeout);
     }
 
     public Write scheduled(Schedule its) {
-        return new Write(origin, kind, transaction, target, internal, its, trial, rights, options, timeout);
+        return new Write(origin, kind, transaction, target, internal, its, trial, rights, guards, options, timeout);
     }
 
     public Write tried(@Nullable TrialBeforeWrite its) {
-        return new Write(origin, kind, transaction, target, internal, schedule, its, rights, options, timeout);
+        return new Write(origin, kind, transaction, target, internal, schedule, its, rights, guards, options, timeout);
     }
 
     public Write limitedTo(WriteRights its) {
-        return new Write(origin, kind, transaction, target, internal, schedule, trial, its, options, timeout);
+        return new Write(origin, kind, transaction, target, internal, schedule, trial, its, guards, options, timeout);
+    }
+
+    public Write guardedBy(Guards its) {
+        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, its, options, timeout);
     }
 
     public Write with(Option option) {
@@ -108,22 +114,22 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         }
         Set<Option> more = EnumSet.of(option);
         more.addAll(options);
-        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, more, timeout);
+        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, guards, more, timeout);
     }
 
     Write with(Transaction its) {
-        return new Write(origin, kind, its, target, internal, schedule, trial, rights, options, timeout);
+        return new Write(origin, kind, its, target, internal, schedule, trial, rights, guards, options, timeout);
     }
 
     Write as(Kind its) {
-        return new Write(origin, its, transaction, target, internal, schedule, trial, rights, options, timeout);
+        return new Write(origin, its, transaction, target, internal, schedule, trial, rights, guards, options, timeout);
     }
 
     /** @param all may have internal names */
     Write changing(List<Change> all) {
         List<Change> ofProperties = all.stream().filter(it -> !InternalNames.contain(it.name())).toList();
         return new Write(origin, kind, transaction.with(ofProperties, transaction.otherwise()), target,
-                all.stream().filter(it -> InternalNames.contain(it.name())).toList(), schedule, trial, rights, options,
+                all.stream().filter(it -> InternalNames.contain(it.name())).toList(), schedule, trial, rights, guards, options,
                 timeout);
     }
 

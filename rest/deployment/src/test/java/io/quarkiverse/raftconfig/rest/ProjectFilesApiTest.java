@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest;
 
+import static io.quarkiverse.raftconfig.rest.Imports.body;
+import static io.quarkiverse.raftconfig.rest.Imports.type;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.anyOf;
@@ -44,7 +46,7 @@ class ProjectFilesApiTest {
     private static final String IMPORT = V1 + "/import";
 
     @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClasses(Shop.class));
+    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClasses(Shop.class, Imports.class));
 
     @Inject
     Shop shop;
@@ -179,9 +181,10 @@ class ProjectFilesApiTest {
     @Test
     void aListIsImportedWholeOrNotAtAll() {
         take("yaml", "allow: [good, bad, worse]").statusCode(200);
-        take("yaml", "allow: [better, '${OTHER}']", "skip", "refused").statusCode(200).body("changes", empty())
+        take("yaml", "allow: [better, '${OTHER}']\nother: 1", "skip", "refused").statusCode(200)
+                .body("changes.name", contains("other"))
                 .body("skipped.name", contains("allow[1]", "allow[0]"));
-        assertThat(properties()).isEqualTo(Map.of("allow[0]", "good", "allow[1]", "bad", "allow[2]", "worse"));
+        assertThat(properties()).isEqualTo(Map.of("allow[0]", "good", "allow[1]", "bad", "allow[2]", "worse", "other", "1"));
     }
 
     /** As properties, nested YAML would become names without their path. */
@@ -306,12 +309,6 @@ class ProjectFilesApiTest {
         assertThat(properties()).containsEntry("a", "x$$y");
     }
 
-    private static RequestSpecification body(String format, byte[] file) {
-        EncoderConfig asItIs = EncoderConfig.encoderConfig().appendDefaultContentCharsetToContentTypeIfUndefined(false)
-                .encodeContentTypeAs("application/yaml", io.restassured.http.ContentType.TEXT);
-        return given().config(RestAssuredConfig.config().encoderConfig(asItIs)).contentType(type(format)).body(file);
-    }
-
     private static ValidatableResponse take(String format, String file, String... parameters) {
         RequestSpecification request = body(format, file.getBytes(StandardCharsets.UTF_8)).header("If-Match", "*");
         for (int i = 0; i < parameters.length; i += 2) {
@@ -322,10 +319,6 @@ class ProjectFilesApiTest {
 
     private static ValidatableResponse take(String format, byte[] file) {
         return body(format, file).header("If-Match", "*").post(IMPORT).then();
-    }
-
-    private static String type(String format) {
-        return format.equals("properties") ? "text/plain" : "application/" + format;
     }
 
     /** All properties in the store, by name. */

@@ -58,7 +58,13 @@ class PublicFilesTest {
                             .encodeContentTypeAs("application/yaml", ContentType.TEXT)))
                     .contentType(file.toString().endsWith(".properties") ? "text/plain" : "application/yaml")
                     .header("If-Match", "*").queryParam("skip", "refused").body(Files.readAllBytes(file))
-                    .post(V1 + "/import").then().statusCode(200).extract().jsonPath();
+                    .post(V1 + "/import").jsonPath();
+            if (imported.get("violations") != null) {
+                // It has nothing that can be stored, or a condition of Spring that names can't express.
+                assertThat(imported.getString("detail")).as(file.toString())
+                        .containsAnyOf("no property with a value that can be imported", "a list of profiles");
+                continue;
+            }
 
             // then the API shows for each property what the application gets
             List<Map<String, Object>> properties = effective();

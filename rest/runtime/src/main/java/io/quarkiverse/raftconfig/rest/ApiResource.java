@@ -80,7 +80,7 @@ public class ApiResource {
         this.plans = new PlanOperations(writeResponses, client);
         this.proposals = new Proposals(responses, writeResponses, client, node);
         this.history = new HistoryReads(responses, client);
-        this.files = new PropertyFiles(responses, writeResponses, client, shadows);
+        this.files = new PropertyFiles(responses, writeResponses, client, shadows, uses);
         this.watches = new WatchReads(responses, client, times);
         this.spring = new SpringReads(responses, client, shadows);
         this.status = new StatusReads(node, declared, oldValues, liveValues, client, version, disk, settings);

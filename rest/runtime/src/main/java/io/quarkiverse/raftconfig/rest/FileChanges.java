@@ -5,16 +5,19 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.name.Name;
@@ -22,6 +25,7 @@ import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.state.ConfigTable;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.write.ValueRules;
@@ -42,7 +46,6 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
             + "to the file";
     private static final String OF_KEPT_LIST = "belongs to a list with other properties that can't be imported, so the whole list is kept "
             + "as it is";
-    private static final String OF_INCOMPLETE = "belongs together with other properties that are missing or can't be imported";
 
     /**
      * @param now the properties of the store
@@ -52,7 +55,9 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
      */
     static FileChanges of(PropertyFiles.Import file, ConfigTable now, WriteRules rules,
             Function<Change, @Nullable String> untried) {
-        SortedMap<String, @Nullable String> values = file.values();
+        FileSecrets secrets = new FileSecrets(now, rules.names());
+        SortedMap<String, @Nullable String> values = secrets.withoutPlaceholders(file.values());
+        ImportOptions options = file.options();
         Rights rights = file.request().caller().rights();
         List<Change> changes = new ArrayList<>();
         Map<Change, String> refused = new LinkedHashMap<>();
@@ -60,24 +65,25 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
             Change change = new Change(name, value, Expectation.none());
             boolean differs = now.get(name).filter(it -> it.value().equals(value)).isEmpty();
             if (value != null && (differs || rules.names().isSecret(name))) {
-                String problem = rights.needAdminFor(name) ? FOR_ADMINS : rules.problem(change);
+                String problem = rights.needAdminFor(name) ? FOR_ADMINS
+                        : secrets.isEncrypted(name, value) ? FileSecrets.ENCRYPTED : rules.problem(change);
                 add(change, problem == null ? untried.apply(change) : problem, changes, refused);
             }
         });
-        FileLists lists = new FileLists(values, now, rules.names());
-        for (String part : file.replaces() ? List.<String> of() : lists.partsOfTexts()) {
+        FileLists lists = new FileLists(values, now, secrets);
+        for (String part : options.replaces() ? List.<String> of() : lists.partsOfTexts()) {
             changes.removeIf(it -> it.name().equals(part));
             refused.keySet().removeIf(it -> it.name().equals(part));
             refused.put(removal(part), PART_OF_TEXT);
         }
         List<Change> removals = new ArrayList<>();
-        lists.removals(file.replaces()).stream().filter(it -> !rights.needAdminFor(it))
+        lists.removals(options.replaces()).stream().filter(it -> !rights.needAdminFor(it))
                 .map(FileChanges::removal).forEach(it -> add(it, untried.apply(it), removals, refused));
         lists.unclearSecrets(Stream.concat(changes.stream(), removals.stream()).map(Change::name).toList())
                 .forEach(it -> refused.put(removal(it), SECRET_OF_CHANGED_LIST));
         List<Violation> reasons = new ArrayList<>();
         refused.forEach((change, problem) -> reasons.add(new Violation(Checks.printable(change.name()), problem)));
-        if (!refused.isEmpty() && !file.skipsRefused()) {
+        if (!refused.isEmpty() && !options.skipsRefused()) {
             throw notImported(refused.keySet(), reasons, rules);
         }
         // A list is imported completely or not at all. Otherwise it would be a mix of the old and the new one.
@@ -93,14 +99,14 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
     /**
      * Leaves out an element of a list or map if a part of it is left out, and whatever else would keep the application from
      * starting.
-     *
      */
-    FileChanges withoutHalves(ConfigClient client) {
+    FileChanges withoutHalves(ConfigClient client, PropertyUses uses) {
         ValueRules values = client.rules().values();
         Writer writer = client.writer();
         List<Change> whole = new ArrayList<>(changes);
         List<Violation> reasons = new ArrayList<>(skipped);
-        skipped.forEach(it -> leaveOut(values.elementAround(it.name()), whole, reasons));
+        skipped.forEach(it -> leaveOutWith(it.name(), values.elementAround(it.name()), !uses.isOfInactiveProfile(it.name()),
+                whole, reasons));
 
         List<Violation> problems = writer.problemsOfNextStart(whole);
         while (!problems.isEmpty()) {
@@ -119,7 +125,8 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
                 while (!part.isEmpty() && below(part, present).isEmpty()) {
                     part = Name.of(part).around();
                 }
-                leaveOut(part, whole, reasons);
+                leaveOut(below(part, whole), "belongs together with " + problem.name() + ", which is missing or can't be "
+                        + "imported", whole, reasons);
             }
             problems = writer.problemsOfNextStart(whole);
         }
@@ -150,10 +157,43 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         return removals.get(enough - 1);
     }
 
-    private static void leaveOut(String part, List<Change> changes, List<Violation> reasons) {
-        List<Change> its = below(part, changes);
-        its.forEach(it -> reasons.add(new Violation(Checks.printable(it.name()), OF_INCOMPLETE)));
-        changes.removeAll(its);
+    /**
+     * Leaves out what depends on the property {@code skipped}. If it has a profile that this instance does not have, the
+     * values for other profiles don't.
+     *
+     * @param element that contains it; its name without the profile if there is none
+     */
+    private static void leaveOutWith(String skipped, String element, boolean isActive, List<Change> changes,
+            List<Violation> reasons) {
+        String profile = Name.of(skipped).profile();
+        String plain = Name.of(skipped).withoutProfile();
+        if (!element.equals(plain)) {
+            leaveOut(below(element, changes).stream()
+                    .filter(it -> isActive || Objects.equals(Name.of(it.name()).profile(), profile)).toList(),
+                    "belongs together with " + skipped + ", which can't be imported", changes, reasons);
+        } else if (profile != null && isActive) {
+            leaveOut(changes.stream().filter(it -> it.name().equals(plain)).toList(),
+                    "would take the place of " + skipped + ", which is for an active profile and can't be imported",
+                    changes, reasons);
+        }
+    }
+
+    private static void leaveOut(List<Change> some, String reason, List<Change> changes, List<Violation> reasons) {
+        some.forEach(it -> reasons.add(new Violation(Checks.printable(it.name()), reason)));
+        changes.removeAll(some);
+    }
+
+    /** Rejects a file of which no value is left, unless it is <code>{}</code>. A replace would remove all other properties. */
+    void requireValues(PropertyFiles.Import file, FileSecrets secrets) {
+        Set<String> leftOut = skipped.stream().map(Violation::name).collect(Collectors.toSet());
+        boolean hasValues = secrets.withoutPlaceholders(file.values()).entrySet().stream()
+                .anyMatch(it -> it.getValue() != null && !leftOut.contains(Checks.printable(it.getKey())));
+        // An export of a store that only has secrets has no values either, but it changes nothing.
+        if (!hasValues && !file.values().isEmpty() && !(skipped.isEmpty() && changes.isEmpty())) {
+            throw new Refused(Stream.concat(
+                    Stream.of(new Violation("body", "has no property with a value that can be imported. Check the file")),
+                    skipped.stream()).limit(WriteRules.IMPORT_VIOLATIONS_MAX).toList());
+        }
     }
 
     private static List<Change> below(String part, List<Change> changes) {

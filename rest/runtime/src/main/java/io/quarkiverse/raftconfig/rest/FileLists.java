@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.Name.Segment;
-import io.quarkiverse.raftconfig.name.NameRules;
-import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.state.ConfigTable;
 
 /**
@@ -24,17 +22,17 @@ import io.quarkiverse.raftconfig.state.ConfigTable;
 final class FileLists {
     private final SortedMap<String, @Nullable String> values;
     private final ConfigTable now;
-    private final NameRules names;
+    private final FileSecrets secrets;
     /** Those that the file has as a whole. */
     private final Set<String> lists = new HashSet<>();
     private final Set<String> elements = new HashSet<>();
     private final Set<String> listsOfTexts = new HashSet<>();
 
     /** @param values of the file; null for names without a value */
-    FileLists(SortedMap<String, @Nullable String> values, ConfigTable now, NameRules names) {
+    FileLists(SortedMap<String, @Nullable String> values, ConfigTable now, FileSecrets secrets) {
         this.values = values;
         this.now = now;
-        this.names = names;
+        this.secrets = secrets;
         values.keySet().forEach(name -> Name.of(name).indexes().forEach(index -> elements.add(index.upToHere())));
         values.keySet().forEach(name -> Name.of(name).indexes().stream().filter(it -> isWhole(it.before())).forEach(index -> {
             lists.add(index.before());
@@ -65,12 +63,8 @@ final class FileLists {
      */
     List<String> removals(boolean all) {
         return now.properties().keySet().stream().filter(name -> values.get(name) == null)
-                .filter(name -> isSecret(name) ? isGone(name) : all || listsOfTexts.contains(name) || isOfList(name))
+                .filter(name -> secrets.isSecret(name) ? isGone(name) : all || listsOfTexts.contains(name) || isOfList(name))
                 .toList();
-    }
-
-    private boolean isSecret(String name) {
-        return names.isSecret(name) || Views.isSecret(now.properties().get(name), names);
     }
 
     private boolean isOfList(String name) {
@@ -91,9 +85,10 @@ final class FileLists {
     /** The secrets without a value in the file, in lists of which the import changes or removes the names {@code changed}. */
     List<String> unclearSecrets(Collection<String> changed) {
         Set<String> changedLists = new HashSet<>();
-        changed.stream().filter(name -> !isSecret(name)).map(name -> Name.of(name).listsAround()).forEach(changedLists::addAll);
+        changed.stream().filter(name -> !secrets.isSecret(name)).map(name -> Name.of(name).listsAround())
+                .forEach(changedLists::addAll);
         return now.properties().keySet().stream()
-                .filter(name -> isSecret(name) && values.get(name) == null && !isGone(name))
+                .filter(name -> secrets.isSecret(name) && values.get(name) == null && !isGone(name))
                 .filter(name -> Name.of(name).listsAround().stream()
                         .anyMatch(list -> lists.contains(list) && changedLists.contains(list)))
                 .toList();

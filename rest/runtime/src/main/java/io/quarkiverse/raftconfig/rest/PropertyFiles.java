@@ -30,6 +30,7 @@ import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.files.FileFormat;
 import io.quarkiverse.raftconfig.rest.files.FileValues;
+import io.quarkiverse.raftconfig.rest.files.OtherContent;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -38,6 +39,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.TextDecoder;
 import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.quarkiverse.raftconfig.state.ConfigTable;
 import io.quarkiverse.raftconfig.state.Outcome;
@@ -62,14 +64,17 @@ final class PropertyFiles {
     private final ConfigClient client;
     private final NameRules names;
     private final Shadows shadows;
+    private final PropertyUses uses;
     private final RequiredTrials trials;
 
-    PropertyFiles(Responses responses, WriteResponses writeResponses, ConfigClient client, Shadows shadows) {
+    PropertyFiles(Responses responses, WriteResponses writeResponses, ConfigClient client, Shadows shadows,
+            PropertyUses uses) {
         this.responses = responses;
         this.writeResponses = writeResponses;
         this.client = client;
         this.names = client.rules().names();
         this.shadows = shadows;
+        this.uses = uses;
         this.trials = new RequiredTrials(client.rules());
     }
 
@@ -77,10 +82,8 @@ final class PropertyFiles {
      * One import.
      *
      * @param values of the file by name; null for names without a value, such as secrets in an export
-     * @param replaces whether to remove properties that the file does not have
-     * @param skipsRefused whether to leave out properties that can't be stored, and import the others
      */
-    record Import(WriteRequest request, SortedMap<String, @Nullable String> values, boolean replaces, boolean skipsRefused) {
+    record Import(WriteRequest request, SortedMap<String, @Nullable String> values, ImportOptions options) {
     }
 
     Uni<ResponseBuilder> export(Call call) {
@@ -118,10 +121,9 @@ final class PropertyFiles {
             call.checks().addViolation("ifMatch", "must be an ETag instead of * if there is an Idempotency-Key");
         }
         String named = call.oneOf("format", FORMATS);
-        boolean replaces = "replace".equals(call.oneOf("mode", "merge", "replace"));
-        boolean skipsRefused = call.oneOf("skip", "refused") != null;
+        ImportOptions options = ImportOptions.of(call);
         Caller caller = Caller.of(call);
-        if (replaces) {
+        if (options.replaces()) {
             caller.requireWriteBelow("");
         }
         call.throwIfInvalid();
@@ -132,13 +134,13 @@ final class PropertyFiles {
             if (named == null) {
                 format.rejectOthers(text);
             }
-            return read(format, text);
+            return read(format, text, options);
         })).runSubscriptionOn(Infrastructure.getDefaultWorkerPool()).flatMap(values -> {
             Collection<String> written = Caller.withLists(values.keySet());
             // The import is rejected only if it changes them, and can skip them.
             written.removeIf(caller.rights()::needAdminFor);
             caller.require(Right.WRITE, written);
-            return write(new Import(request, values, replaces, skipsRefused));
+            return write(new Import(request, values, options));
         });
     }
 
@@ -146,7 +148,8 @@ final class PropertyFiles {
      * The values by name. A file without any is rejected, unless it is <code>{}</code>: it can come from a mistyped file name
      * or a failed export, and would remove all properties in mode replace.
      */
-    private SortedMap<String, @Nullable String> read(FileFormat format, String text) {
+    private SortedMap<String, @Nullable String> read(FileFormat format, String text, ImportOptions options) {
+        OtherContent.rejectText(text, format);
         FileValues file = format.read(text, client.rules().limits().importBytes());
         SortedMap<String, @Nullable String> values = file.byName();
         boolean hasProperties = values.entrySet().stream().anyMatch(it -> it.getValue() != null || names.isSecret(it.getKey()));
@@ -154,6 +157,11 @@ final class PropertyFiles {
             throw Problem.invalid("body", (text.isEmpty() ? "is empty" : "has no properties with a value")
                     + ". Check the file name: curl may send an empty body if the file does not exist. To import an empty file on "
                     + "purpose, send {} as JSON or YAML");
+        }
+        OtherContent.rejectValues(values, text, format, options.replaces());
+        if (options.replaces() && file.isOnlyForProfiles()) {
+            throw Problem.invalid("body", "is only for some profiles of Spring, so mode=replace would remove the properties of "
+                    + "all others. Import it with mode=merge");
         }
         return values;
     }
@@ -186,19 +194,29 @@ final class PropertyFiles {
         }
         // As in an export, so temporary values count as different only if the file changes what stays after them.
         ConfigTable table = state.lastingAt(seen < 0 ? state.revision() : seen);
-        Write empty = request.write(Write.Kind.IMPORT, request.transaction(null, List.of()));
-        // A dry run ignores that a change needs a trial, unless it is to show what is left out.
-        FileChanges possible = request.caller().auditRejection(
-                "import " + PropertyName.shortened(file.values().keySet(), name -> name),
-                request.isDryRun(), () -> FileChanges.of(file, table, client.rules(),
-                        change -> request.isDryRun() && !file.skipsRefused() ? null : trials.problem(change, empty, state)));
-        FileChanges found = file.skipsRefused() ? possible.withoutHalves(client) : possible;
+        FileChanges found = request.caller().auditRejection(
+                "import " + PropertyName.shortened(file.values().keySet(), name -> name), request.isDryRun(),
+                () -> changes(file, table, state));
         Transaction transaction = request.transaction(request.comment(), found.changes()).expecting(table.revision());
-        return client.write(request.write(Write.Kind.IMPORT, transaction).with(Write.Option.AFTER_READ))
-                .onFailure(it -> it instanceof Refused && !file.skipsRefused()
-                        && found.withoutHalves(client).changes().size() < found.changes().size())
+        return client
+                .write(request.write(Write.Kind.IMPORT, transaction).guardedBy(file.options().guards())
+                        .with(Write.Option.AFTER_READ))
+                .onFailure(it -> it instanceof Refused && !file.options().skipsRefused()
+                        && found.withoutHalves(client, uses).changes().size() < found.changes().size())
                 .transform(refused -> Problem.notImported(false, ((Refused) refused).violations()))
                 .flatMap(written -> response(written, table, file, found));
+    }
+
+    private FileChanges changes(Import file, ConfigTable table, VisibleState state) {
+        WriteRequest request = file.request();
+        boolean skipsRefused = file.options().skipsRefused();
+        Write empty = request.write(Write.Kind.IMPORT, request.transaction(null, List.of()));
+        // A dry run ignores that a change needs a trial, unless it is to show what is left out.
+        FileChanges possible = FileChanges.of(file, table, client.rules(),
+                change -> request.isDryRun() && !skipsRefused ? null : trials.problem(change, empty, state));
+        FileChanges found = skipsRefused ? possible.withoutHalves(client, uses) : possible;
+        found.requireValues(file, new FileSecrets(table, names));
+        return found;
     }
 
     /**
@@ -235,7 +253,7 @@ final class PropertyFiles {
     }
 
     private static ObjectNode withSkipped(ObjectNode view, Import file, FileChanges found) {
-        if (file.skipsRefused()) {
+        if (file.options().skipsRefused()) {
             ArrayNode skipped = view.putArray("skipped");
             found.skipped().forEach(it -> skipped.addObject().put("name", it.name()).put("reason", it.message()));
         }

@@ -878,9 +878,9 @@ paths:
       summary: Import properties from a file
       description: >-
         Writes the differences as one revision, or nothing. YAML and `.properties` files are read as Quarkus reads them. A list in the
-        file replaces the whole list. Secrets that are missing from the file, or have no value there, are kept. A file without
-        properties is rejected, unless it is `{}`. The encoding is that of the byte order mark, else that of `Content-Type`, else
-        UTF-8.
+        file replaces the whole list. Secrets that are missing from the file, or have no value or an empty one there, are kept. A
+        file is rejected if it is no configuration, such as an error response, or if it has no value that can be imported, unless it
+        is `{}`. The encoding is that of the byte order mark, else that of `Content-Type`, else UTF-8.
       parameters:
         - name: mode
           in: query
@@ -890,9 +890,13 @@ paths:
           in: query
           description: >-
             With `refused`, properties that can't be stored are left out and listed in `skipped`: protected names, invalid or too
-            large names and values, values that the application could not use, and new values that must be tried first; and with
-            them the rest of their element of a list or map. Without it, they cause the import to be rejected.
+            large names and values, values that the application could not use or that another tool has encrypted, and new values
+            that must be tried first; and with them the rest of their element of a list or map. Without it, they cause the import to be rejected.
           schema: {type: string, enum: [refused]}
+        - name: maxRemovals
+          in: query
+          description: The import is rejected with 422 if it would remove more properties than this.
+          schema: {type: integer, minimum: 0}
         - name: If-Match
           in: header
           required: true

@@ -1,6 +1,9 @@
 package io.quarkiverse.raftconfig.rest.files;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -8,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
 
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -16,20 +20,58 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 final class ConfigMap {
     /** Quarkus reads {@code application-prod.yaml} only with the profile {@code prod}. */
     private static final Pattern FILE = Pattern.compile("(?:application(?:-(.+))?|.*)\\.(properties|ya?ml|json)");
+    /** Kubernetes adds this ConfigMap to each namespace. */
+    private static final String ROOT_CERTIFICATE = "kube-root-ca.crt";
 
     private ConfigMap() {
     }
 
-    /** The data of a ConfigMap. Null for files without objects of Kubernetes; other objects are rejected. */
-    static @Nullable MappingNode data(Map<@Nullable String, Node> file) {
+    /** Whether it is an object of Kubernetes, of any kind. */
+    static boolean isObject(Map<@Nullable String, Node> file) {
+        return text(file.get("kind")) != null && text(file.get("apiVersion")) != null && file.containsKey("metadata");
+    }
+
+    /** Whether it is a list of objects, as {@code kubectl get} prints it. */
+    static boolean isList(Map<@Nullable String, Node> file) {
         String kind = text(file.get("kind"));
-        if (kind == null || text(file.get("apiVersion")) == null || !file.containsKey("metadata")) {
-            return null;
-        }
-        if (kind.equals("ConfigMap") && file.get("data") instanceof MappingNode data) {
+        return kind != null && kind.endsWith("List") && text(file.get("apiVersion")) != null && file.containsKey("items");
+    }
+
+    /** @throws Problem unless {@code object} is a ConfigMap with data */
+    static MappingNode data(Map<@Nullable String, Node> object) {
+        if ("ConfigMap".equals(text(object.get("kind"))) && object.get("data") instanceof MappingNode data) {
             return data;
         }
-        throw Problem.invalid("body", "is an object of Kubernetes. Only a ConfigMap with data can be imported");
+        throw otherObject();
+    }
+
+    /**
+     * The data of the ConfigMaps in a list that have any.
+     *
+     * @throws Problem if the list has other objects
+     */
+    static List<MappingNode> dataOfItems(Map<@Nullable String, Node> list,
+            Function<MappingNode, Map<@Nullable String, Node>> members) {
+        // The items of the API's own lists don't repeat their kind.
+        boolean hasOnlyConfigMaps = "ConfigMapList".equals(text(list.get("kind")));
+        List<MappingNode> found = new ArrayList<>();
+        for (Node node : list.get("items") instanceof SequenceNode items ? items.getValue() : List.<Node> of()) {
+            Map<@Nullable String, Node> item = node instanceof MappingNode mapping ? members.apply(mapping) : Map.of();
+            if (!hasOnlyConfigMaps && !"ConfigMap".equals(text(item.get("kind")))) {
+                throw otherObject();
+            }
+            boolean isOfKubernetes = item.get("metadata") instanceof MappingNode metadata
+                    && ROOT_CERTIFICATE.equals(text(members.apply(metadata).get("name")));
+            if (!isOfKubernetes && item.get("data") instanceof MappingNode data) {
+                found.add(data);
+            }
+        }
+        return found;
+    }
+
+    private static Problem otherObject() {
+        return Problem.invalid("body", "is an object of Kubernetes. Only a ConfigMap with data can be imported, or a list "
+                + "of ConfigMaps");
     }
 
     private static @Nullable String text(@Nullable Node node) {

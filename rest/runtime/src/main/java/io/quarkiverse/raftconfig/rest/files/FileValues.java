@@ -1,6 +1,9 @@
 package io.quarkiverse.raftconfig.rest.files;
 
 import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,7 +16,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
  * Collects the values of a file by name while it is read, up to the limits of an import. These count the resulting names and
  * values, because a small file with nested names can expand to a very large number of bytes. As in Quarkus, the last value of
  * a name counts, and a name with several profiles, such as {@code %dev,test.a}, sets the value for each profile that has no
- * value of its own.
+ * value of its own. The values of a {@linkplain SpringDocuments document for some profiles} get these profiles.
  */
 public final class FileValues {
     /** The minimum size that a name or value counts for, because it needs more memory than its text. */
@@ -21,10 +24,14 @@ public final class FileValues {
 
     private final SortedMap<String, @Nullable String> byName = new TreeMap<>();
     private final SortedMap<String, @Nullable String> ofSeveralProfiles = new TreeMap<>();
+    /** The current document. Its condition may come last. */
+    private final Map<String, @Nullable String> document = new LinkedHashMap<>();
     private final long charactersMax;
+    private long charactersOfDocument;
     private long characters;
     private long visited;
     private boolean emptyOnPurpose;
+    private boolean hasDocumentForAll;
 
     /** @param bytesMax the limit of an import; each character counts as one byte */
     FileValues(long bytesMax) {
@@ -52,6 +59,29 @@ public final class FileValues {
 
     /** @param value null for a name without a value */
     void add(String name, @Nullable String value) {
+        charactersOfDocument += length(name, value);
+        requireRoomForCharacters(characters + charactersOfDocument);
+        if (value != null) {
+            // The order decides between names with several profiles.
+            document.remove(name);
+        }
+        document.putIfAbsent(name, value);
+        requireRoomFor(2L * document.size());
+    }
+
+    /** Values count only after this. */
+    void endDocument() {
+        List<String> profiles = SpringDocuments.removeCondition(document);
+        if (profiles.isEmpty()) {
+            hasDocumentForAll |= !document.isEmpty();
+            document.forEach(this::keep);
+        }
+        profiles.forEach(profile -> document.forEach((name, value) -> keep(Name.withProfile(profile, name), value)));
+        document.clear();
+        charactersOfDocument = 0;
+    }
+
+    private void keep(String name, @Nullable String value) {
         Name parsed = Name.of(name);
         String profiles = parsed.profile();
         if (profiles == null || !profiles.contains(",")) {
@@ -66,16 +96,30 @@ public final class FileValues {
     }
 
     private void put(SortedMap<String, @Nullable String> values, String name, @Nullable String value) {
-        characters += name.length() + (value == null ? 0 : value.length());
-        if (characters > charactersMax) {
-            throw Problem.tooLarge("The names and values in the file have more than " + charactersMax
-                    + " bytes. Split the file, or raise quarkus.raft-config.limits.import-size");
-        } else if (value == null) {
+        characters += length(name, value);
+        requireRoomForCharacters(characters);
+        if (value == null) {
             values.putIfAbsent(name, null);
         } else {
             values.put(name, value);
         }
         requireRoomFor(2L * (byName.size() + ofSeveralProfiles.size()));
+    }
+
+    private static int length(String name, @Nullable String value) {
+        return name.length() + (value == null ? 0 : value.length());
+    }
+
+    private void requireRoomForCharacters(long count) {
+        if (count > charactersMax) {
+            throw Problem.tooLarge("The names and values in the file have more than " + charactersMax
+                    + " bytes. Split the file, or raise quarkus.raft-config.limits.import-size");
+        }
+    }
+
+    /** Whether all values are from documents of Spring for some profiles. */
+    public boolean isOnlyForProfiles() {
+        return !hasDocumentForAll && !byName.isEmpty();
     }
 
     void markEmptyOnPurpose() {

@@ -29,6 +29,9 @@ final class JavaProperties {
     /** {@link Properties} does not escape them. A terminal would obey them, and an import takes NUL for a sign of UTF-16. */
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\n]]");
 
+    /** Separates documents for Spring Boot. For others it is a comment, unless it continues a line. */
+    private static final Pattern DOCUMENT = Pattern.compile("(?m)^(?<!\\\\[\r\n])(?<!\\\\\r\n)[#!]---[ \t]*$");
+
     static void rejectYaml(String text) {
         if (YAML.matcher(text).find() && !EQUALS_SIGN.matcher(text).find()) {
             throw Problem.invalid("body",
@@ -38,6 +41,13 @@ final class JavaProperties {
     }
 
     static void read(String text, FileValues values) {
+        DOCUMENT.splitAsStream(text).forEach(document -> {
+            readDocument(document, values);
+            values.endDocument();
+        });
+    }
+
+    private static void readDocument(String text, FileValues values) {
         Properties strict = new Properties() {
             private static final long serialVersionUID = 1L;
 

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.files;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -50,14 +51,33 @@ final class TreeReader {
                 values.markEmptyOnPurpose();
             }
             Map<@Nullable String, Node> members = members(mapping, 0);
-            MappingNode data = ConfigMap.data(members);
-            if (data != null) {
-                members(data, 1).forEach(this::readEntry);
+            if (ConfigMap.isList(members)) {
+                readConfigMaps(members);
+            } else if (ConfigMap.isObject(members)) {
+                members(ConfigMap.data(members), 1).forEach(this::readEntry);
             } else {
                 members.forEach((key, member) -> read(key == null ? "" : key, member, 1));
             }
+            values.endDocument();
         } else if (!file.getTag().equals(Tag.NULL)) {
             throw Problem.invalid("body", "must be a mapping of names to values");
+        }
+    }
+
+    /** Their order has no meaning, so none may override another. */
+    private void readConfigMaps(Map<@Nullable String, Node> list) {
+        Map<String, String> found = new HashMap<>();
+        for (MappingNode data : ConfigMap.dataOfItems(list, item -> members(item, 1))) {
+            FileValues its = values.ofSameSize();
+            members(data, 2).forEach(new TreeReader(its, unescape)::readEntry);
+            its.endDocument();
+            its.byName().forEach((name, value) -> {
+                if (value != null && !value.equals(found.computeIfAbsent(name, first -> value))) {
+                    throw Problem.invalid(Checks.printable(name),
+                            "has different values in two ConfigMaps. Import them one by one");
+                }
+                values.add(name, value);
+            });
         }
     }
 

@@ -1,0 +1,85 @@
+package io.quarkiverse.raftconfig.rest.files;
+
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.rest.http.Problem;
+
+/**
+ * Recognizes files that are no configuration, although they can be read as one: nearly every text is a valid
+ * {@code .properties} file, and every JSON object has names and values. Most come from a download that has failed.
+ */
+public final class OtherContent {
+    private static final Pattern MARKUP = Pattern.compile("\\s*<[!?A-Za-z]");
+    private static final Pattern JSON = Pattern.compile("\\s*\\{");
+    private static final Pattern MERGE_CONFLICT = Pattern.compile("(?m)^<{7} ");
+    /** A name with a dot or an escape, or one with a separator after it. */
+    private static final Pattern PROPERTY = Pattern.compile("(?m)^[ \t\f]*+(?![#!])[^\\s=:.\\\\]*+(\\.\\S|\\\\|[ \t]*+[=:])");
+    private static final Pattern ERROR_STATUS = Pattern.compile("[45]\\d\\d");
+    /** Of errors without a status, such as those of OAuth and Quarkus. */
+    private static final Set<String> ERROR_FIELDS = Set.of("error", "error_description", "error_uri", "message", "details",
+            "stack", "documentation_url");
+    private static final String CHECK_DOWNLOAD = ". Check the command that has made the file, and use curl with --fail";
+
+    private OtherContent() {
+    }
+
+    /** Call this before the text is read. */
+    public static void rejectText(String text, FileFormat format) {
+        Matcher conflict = MERGE_CONFLICT.matcher(text);
+        if (MARKUP.matcher(text).lookingAt()) {
+            throw Problem.invalid("body", "is HTML or XML, not configuration" + CHECK_DOWNLOAD);
+        } else if (format == FileFormat.PROPERTIES && JSON.matcher(text).lookingAt()) {
+            throw Problem.invalid("body", "looks like JSON. If it is configuration, send it with Content-Type: "
+                    + "application/json. Otherwise it may be an error response" + CHECK_DOWNLOAD);
+        } else if (format == FileFormat.PROPERTIES && conflict.find()) {
+            throw Problem.invalid("body",
+                    "has a merge conflict in line " + text.substring(0, conflict.end()).lines().count() + ". Resolve it");
+        }
+    }
+
+    /**
+     * @param values of {@code text}
+     * @param replaces whether the import would remove all other properties
+     */
+    public static void rejectValues(Map<String, @Nullable String> values, String text, FileFormat format, boolean replaces) {
+        if (values.values().stream().allMatch(it -> it == null)) {
+            return;
+        } else if (isError(values, replaces)) {
+            throw Problem.invalid("body", "is an error response, not configuration" + CHECK_DOWNLOAD);
+        } else if (format == FileFormat.PROPERTIES && !PROPERTY.matcher(text).find()) {
+            throw Problem.invalid("body", "is text without a line such as name=value" + CHECK_DOWNLOAD);
+        } else if (values.containsKey("sops.mac") || values.containsKey("sops_mac")) {
+            throw Problem.invalid("body", "is encrypted with SOPS. Decrypt it first");
+        } else if ((values.containsKey("revision") && hasList(values, "properties"))
+                || (values.containsKey("name") && hasList(values, "propertySources"))) {
+            throw Problem.invalid("body", "is a response that describes properties. To get a file, use GET /export");
+        }
+    }
+
+    private static boolean hasList(Map<String, @Nullable String> values, String name) {
+        return values.containsKey(name + "[0].name") || "".equals(values.get(name));
+    }
+
+    private static boolean isError(Map<String, @Nullable String> values, boolean replaces) {
+        Set<String> names = values.keySet().stream().map(it -> it.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+        // Some APIs have the same fields within one object.
+        String within = names.stream().allMatch(it -> it.startsWith("error.")) ? "error." : "";
+        if (Stream.of("status", "statusCode", "code").map(it -> values.get(within + it))
+                .anyMatch(it -> it != null && ERROR_STATUS.matcher(it).matches())) {
+            return Stream.of("title", "detail", "error", "message").anyMatch(it -> names.contains(within + it));
+        } else if (names.equals(Set.of("message"))) {
+            // It may be a property, but it is not worth all others.
+            return replaces;
+        }
+        // The second is a text such as "404: Not Found".
+        return ERROR_FIELDS.containsAll(names) || (names.size() == 1 && names.stream().allMatch(ERROR_STATUS.asMatchPredicate()));
+    }
+}
