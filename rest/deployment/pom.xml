@@ -148,6 +148,7 @@
                                         <exclude>**/OtherValuesTest.java</exclude>
                                         <exclude>**/RequiredTrialsTest.java</exclude>
                                         <exclude>**/RestClientSettingsTest.java</exclude>
+                                        <exclude>**/PipelineImportsTest.java</exclude>
                                         <exclude>**/SpringApiTest.java</exclude>
                                         <exclude>**/StartupValuesTest.java</exclude>
                                         <exclude>**/TracesTest.java</exclude>

@@ -15,6 +15,7 @@ import jakarta.validation.Validator;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.MDC;
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.ConfigStore;
@@ -28,6 +29,7 @@ import io.quarkiverse.raftconfig.health.NodeHealth;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.call.CallingThread;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.NextStart;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
@@ -142,6 +144,16 @@ public class RaftConfigProducers {
             @Override
             public List<Violation> problemsOfNextStart(List<Change> changes, ImaginedState before) {
                 return start.problems(changes, before);
+            }
+
+            @Override
+            public @Nullable String whyUnused(String name) {
+                if (running.uses().effect(name) != Effect.UNUSED) {
+                    return null;
+                }
+                String nearest = running.uses().nearest(name);
+                return "is not used by this application. "
+                        + (nearest == null ? "Correct or remove it" : "Did you mean " + nearest + "?");
             }
 
             @Override

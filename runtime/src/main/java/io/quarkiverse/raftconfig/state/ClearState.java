@@ -31,7 +31,7 @@ public final class ClearState extends VisibleState {
         return new ImaginedState(InternalNames.persistent(table().properties()), revision()).after(changes);
     }
 
-    /** As {@link PublishedState#asOf}. */
+    @Override
     public ClearState asOf(long revision) {
         return new ClearState(stored.asOf(revision));
     }

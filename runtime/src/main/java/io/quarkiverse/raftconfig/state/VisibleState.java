@@ -74,6 +74,11 @@ public sealed class VisibleState permits ClearState {
         return Plans.lasting(revision, stored.history().at(revision, stored.table.byName()));
     }
 
+    /** As {@link PublishedState#asOf}. */
+    public VisibleState asOf(long revision) {
+        return revision == revision() ? this : new VisibleState(stored.asOf(revision));
+    }
+
     /** As {@link History#reaches}. */
     public boolean reaches(long revision) {
         return stored.history().reaches(revision);

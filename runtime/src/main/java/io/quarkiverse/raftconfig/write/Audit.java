@@ -77,7 +77,8 @@ public final class Audit {
      * right is logged where it is checked.
      */
     private static boolean isRejection(Throwable failure) {
-        return failure instanceof RaftConfigException && !(failure instanceof NoLeader) && !isTooMuchAtOnce(failure);
+        return failure instanceof ChangedByOthers
+                || (failure instanceof RaftConfigException && !(failure instanceof NoLeader) && !isTooMuchAtOnce(failure));
     }
 
     private static boolean isTooMuchAtOnce(Throwable failure) {

@@ -1,10 +1,14 @@
 package io.quarkiverse.raftconfig.write;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * What an import must not do, as its caller demands. Nobody may look at the changes before a pipeline makes them.
+ * What an import must not do, as its caller demands. A pipeline makes its changes without anybody looking at them.
  *
  * @param removalsMax how many properties it may remove
+ * @param rejectsUnused whether the application must use each name that gets a new value
+ * @param source what others have changed since its last import must stay; null to overwrite it
  */
-public record Guards(long removalsMax) {
-    public static final Guards NONE = new Guards(Long.MAX_VALUE);
+public record Guards(long removalsMax, boolean rejectsUnused, @Nullable Source source) {
+    public static final Guards NONE = new Guards(Long.MAX_VALUE, false, null);
 }

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.write;
 
 import static io.quarkiverse.raftconfig.write.Rule.APPROVAL;
 import static io.quarkiverse.raftconfig.write.Rule.CONDITIONS;
+import static io.quarkiverse.raftconfig.write.Rule.DRIFT;
 import static io.quarkiverse.raftconfig.write.Rule.IF_MATCH;
 import static io.quarkiverse.raftconfig.write.Rule.NAMES;
 import static io.quarkiverse.raftconfig.write.Rule.NEW_VALUES;
@@ -17,6 +18,7 @@ import static io.quarkiverse.raftconfig.write.Rule.SIZE;
 import static io.quarkiverse.raftconfig.write.Rule.TIMES;
 import static io.quarkiverse.raftconfig.write.Rule.TRIABLE;
 import static io.quarkiverse.raftconfig.write.Rule.TYPES;
+import static io.quarkiverse.raftconfig.write.Rule.USED_NAMES;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -32,7 +34,7 @@ final class Policy {
     private static final List<Rule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, OTHER_APPLICATIONS);
     /** The application's own code may write what people may not. */
     private static final Set<Rule> ONLY_OVER_HTTP = EnumSet.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS,
-            REMOVALS);
+            DRIFT, USED_NAMES, REMOVALS);
 
     private Policy() {
     }
@@ -50,8 +52,8 @@ final class Policy {
             case CHANGE -> List.of(TIMES, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
                     CONDITIONS, PLANNABLE, NEXT_START, TRIABLE, OTHER_APPLICATIONS);
             case IMPORT -> List.of(REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, IF_MATCH, PROPOSABLE, SIZE, NEW_VALUES, CONDITIONS,
-                    REMOVALS, NEXT_START, TRIABLE, OTHER_APPLICATIONS);
-            case APPROVAL -> List.of(TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, TRIABLE, OTHER_APPLICATIONS);
+                    DRIFT, USED_NAMES, REMOVALS, NEXT_START, OTHER_APPLICATIONS);
+            case APPROVAL -> List.of(TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, OTHER_APPLICATIONS);
             case BEGIN -> List.of(SIZE, NEW_VALUES, NEXT_START, OTHER_APPLICATIONS);
             // Going back needs neither a mapping that has the name, nor a check of the next start.
             case UNDO -> List.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, TRIABLE,

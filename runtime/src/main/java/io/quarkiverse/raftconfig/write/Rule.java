@@ -29,13 +29,17 @@ enum Rule {
 
     /** Conditions hold now, where the write would otherwise use up its idempotency key or be sent in vain. */
     CONDITIONS,
+    /** It overwrites nothing that others have changed since the last import from the source in its {@link Guards}. */
+    DRIFT,
+    /** The application uses the names that get new values, if its {@link Guards} demand that. */
+    USED_NAMES,
     /** It removes at most as many properties as its {@link Guards} allow. */
     REMOVALS,
     /** No other end is planned before a begin, and this node can read the values that an end restores. */
     PLANNABLE,
     /** The application on this node could still start (ADR 0095). */
     NEXT_START,
-    /** Running instances can try the values. */
+    /** Running instances can try at least one value. An import needs none: a pipeline asks for a trial of every file. */
     TRIABLE,
     /** The other applications can use the new values (ADR 0091). */
     OTHER_APPLICATIONS;

@@ -24,7 +24,6 @@ import io.quarkiverse.raftconfig.node.Cluster;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.state.CommandCodec;
-import io.quarkiverse.raftconfig.state.InternalNames;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.Transaction;
@@ -110,15 +109,13 @@ public final class TrialBeforeWrite {
      */
     CompletableFuture<Written> before(Node node, Transaction transaction, Attempt attempt, long revision,
             Supplier<CompletableFuture<Written>> write) {
-        // An import may have plans. There is nothing to try in them.
-        Transaction tried = transaction.with(
-                transaction.changes().stream().filter(it -> !InternalNames.contain(it.name())).toList(), List.of());
-        List<String> names = tried.changes().stream().map(Change::name).toList();
+        List<String> names = transaction.changes().stream().map(Change::name).toList();
         long proposal = attempt.write.target() instanceof Target.OpenProposal open ? open.revision() : 0;
         Frame.About about = new Frame.About(names, transaction.by(), node.status().identity().nodeId().value(),
                 duration.toMillis(), proposal, "");
-        ConductedTrial its = begin(node, new ConductedTrial.Values(about, revision, encoded(tried), leftOut, acceptsUnjudged,
-                () -> TrialOverlay.isOvertaken(names, revision, node.state().visible()), progress));
+        ConductedTrial its = begin(node,
+                new ConductedTrial.Values(about, revision, encoded(transaction), leftOut, acceptsUnjudged,
+                        () -> TrialOverlay.isOvertaken(names, revision, node.state().visible()), progress));
         return its.verdict().thenComposeAsync(verdict -> {
             if (!verdict.isAgreed()) {
                 hasFailed = true;

@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.write;
 
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.state.ImaginedState;
@@ -40,6 +42,11 @@ public interface ValueRules {
      */
     default List<Violation> problemsOfNextStart(List<Change> changes, ImaginedState before) {
         return List.of();
+    }
+
+    /** Null if the application may use {@code name}; otherwise a message that says so. May block. */
+    default @Nullable String whyUnused(String name) {
+        return null;
     }
 
     /** Whether the application uses a new value only after a restart. */

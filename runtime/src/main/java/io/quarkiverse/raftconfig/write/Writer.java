@@ -201,13 +201,15 @@ public final class Writer {
             return preview(attempt, basis).thenApply(outcome -> Results.of(write, outcome, basis, basis.visible()));
         } else if (write.is(Write.Option.PROPOSED)) {
             return preview(attempt, basis).thenCompose(outcome -> storeProposal(attempt, (Outcome.Applied) outcome, basis));
-        } else if (trial == null) {
+        }
+        List<Change> tried = trial == null ? List.of() : rules.tried(write, basis);
+        if (trial == null || tried.isEmpty()) {
             return send(attempt, encoding.ofChanges(write, basis), basis, attempt.deadline);
         }
         Rejections.throwIfRejected(basis.preview(write.transaction()), write.transaction());
         Duration left = Duration.ofMillis(attempt.deadline.leftMillis());
         trials.add(trial);
-        return secrets.encrypted(write.transaction(), secrets.namesIn(write, basis), attempt.deadline)
+        return secrets.encrypted(write.transaction().with(tried, List.of()), secrets.namesIn(write, basis), attempt.deadline)
                 .thenCompose(values -> trial.before(node, values, attempt, basis.stored().revision(),
                         () -> send(attempt, encoding.ofChanges(write, basis), basis, calls.deadline(left))))
                 .whenComplete((written, failure) -> trials.remove(trial));

@@ -152,8 +152,9 @@ class HarmfulImportsTest {
 
         // and of this one, the data of the application is imported
         file("yaml", list).post(IMPORT).then().statusCode(200).body("changes.name", contains("map.a", "map.b"));
-        file("json", """
-                {"apiVersion": "v1", "kind": "ConfigMapList", "items": [{"metadata": {"name": "c"}, "data": {"map.c": "3"}}]}""")
+        file("json",
+                """
+                        {"apiVersion": "v1", "kind": "ConfigMapList", "items": [{"metadata": {"name": "c"}, "data": {"map.c": "3"}}]}""")
                 .post(IMPORT).then().statusCode(200).body("changes.name", contains("map.c"));
     }
 

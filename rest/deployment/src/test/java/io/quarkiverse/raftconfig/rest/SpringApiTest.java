@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.nullValue;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 import jakarta.inject.Inject;
@@ -18,8 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.ConfigStore;
-import io.quarkus.builder.Version;
-import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.response.ValidatableResponse;
 
@@ -35,19 +32,9 @@ class SpringApiTest {
     ConfigStore store;
 
     private static QuarkusUnitTest application() {
-        QuarkusUnitTest application = new QuarkusUnitTest().withEmptyApplication()
-                .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-elytron-security-properties-file",
-                        Version.getVersion())))
-                .overrideConfigKey("quarkus.raft-config.rest.security", "required")
-                .overrideConfigKey("quarkus.http.auth.basic", "true")
-                .overrideConfigKey("quarkus.security.users.embedded.enabled", "true")
-                .overrideConfigKey("quarkus.security.users.embedded.plain-text", "true")
+        return Logins.required(new QuarkusUnitTest().withEmptyApplication(), USERS)
                 .overrideRuntimeConfigKey("quarkus.raft-config.rights.prefixes.\"fees.\".read", "kims,bots")
                 .overrideRuntimeConfigKey("quarkus.raft-config.rights.prefixes.\"%prod.fees.\".read", "kims");
-        USERS.forEach((name, role) -> application
-                .overrideConfigKey("quarkus.security.users.embedded.users." + name, name)
-                .overrideConfigKey("quarkus.security.users.embedded.roles." + name, role));
-        return application;
     }
 
     @AfterEach

@@ -234,7 +234,8 @@ public class ApiResource {
     @Path("import")
     @Access(right = Right.WRITE, body = BodyLimit.IMPORT)
     public Uni<Response> importFile(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.respond(new Call(uri, headers, context, sent), files::importFile);
+        Call call = new Call(uri, headers, context, sent);
+        return ImportText.ifWanted(call, responder.respond(call, files::importFile));
     }
 
     @GET

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -46,41 +47,80 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
             + "to the file";
     private static final String OF_KEPT_LIST = "belongs to a list with other properties that can't be imported, so the whole list is kept "
             + "as it is";
+    private static final String OF_DRIFTED_LIST = "belongs to a list that somebody else has changed, so the whole list is kept";
 
     /**
      * @param now the properties of the store
      * @param untried why a change needs a trial; null if it needs none
+     * @param drifted returns the names of those differences that the import leaves as they are
      * @throws Problem if some properties can't be stored, and the client has not asked to skip them
      * @throws LimitExceeded in the same case, if a name or value is too large
      */
     static FileChanges of(PropertyFiles.Import file, ConfigTable now, WriteRules rules,
-            Function<Change, @Nullable String> untried) {
+            Function<Change, @Nullable String> untried, Function<List<Change>, Set<String>> drifted) {
         FileSecrets secrets = new FileSecrets(now, rules.names());
         SortedMap<String, @Nullable String> values = secrets.withoutPlaceholders(file.values());
         ImportOptions options = file.options();
         Rights rights = file.request().caller().rights();
-        List<Change> changes = new ArrayList<>();
         Map<Change, String> refused = new LinkedHashMap<>();
-        values.forEach((name, value) -> {
-            Change change = new Change(name, value, Expectation.none());
-            boolean differs = now.get(name).filter(it -> it.value().equals(value)).isEmpty();
-            if (value != null && (differs || rules.names().isSecret(name))) {
-                String problem = rights.needAdminFor(name) ? FOR_ADMINS
-                        : secrets.isEncrypted(name, value) ? FileSecrets.ENCRYPTED : rules.problem(change);
+        // They are not compared with the store: the caller may have no right to read them.
+        values.keySet().stream().filter(it -> !options.covers(it) && values.get(it) != null)
+                .forEach(it -> refused.put(removal(it), "is not below the prefix " + Checks.printable(options.prefix())));
+        values.keySet().removeIf(it -> !options.covers(it));
+
+        FileLists lists = new FileLists(values, now, secrets);
+        List<Change> differences = differences(values, now, secrets);
+        lists.removals(options.replaces()).stream()
+                .filter(it -> options.covers(it) && !options.ignores(it, rules.names()) && !rights.needAdminFor(it))
+                .forEach(it -> differences.add(removal(it)));
+        if (options.keepsSecrets()) {
+            secrets.removeStored(differences);
+        }
+        List<Violation> reasons = leaveOutDrift(drifted.apply(differences), differences);
+
+        Set<String> parts = new TreeSet<>(options.replaces() ? List.of() : lists.partsOfTexts());
+        List<Change> changes = new ArrayList<>();
+        List<Change> removals = new ArrayList<>();
+        for (Change change : differences) {
+            String value = change.value();
+            if (value == null) {
+                add(change, untried.apply(change), removals, refused);
+            } else if (!parts.contains(change.name())) {
+                String problem = rights.needAdminFor(change.name()) ? FOR_ADMINS
+                        : secrets.isEncrypted(change.name(), value) ? FileSecrets.ENCRYPTED : rules.problem(change);
                 add(change, problem == null ? untried.apply(change) : problem, changes, refused);
             }
-        });
-        FileLists lists = new FileLists(values, now, secrets);
-        for (String part : options.replaces() ? List.<String> of() : lists.partsOfTexts()) {
-            changes.removeIf(it -> it.name().equals(part));
-            refused.keySet().removeIf(it -> it.name().equals(part));
-            refused.put(removal(part), PART_OF_TEXT);
         }
-        List<Change> removals = new ArrayList<>();
-        lists.removals(options.replaces()).stream().filter(it -> !rights.needAdminFor(it))
-                .map(FileChanges::removal).forEach(it -> add(it, untried.apply(it), removals, refused));
+        parts.forEach(it -> refused.put(removal(it), PART_OF_TEXT));
         lists.unclearSecrets(Stream.concat(changes.stream(), removals.stream()).map(Change::name).toList())
                 .forEach(it -> refused.put(removal(it), SECRET_OF_CHANGED_LIST));
+        FileChanges found = withWholeLists(changes, removals, refused, options, rules);
+        reasons.addAll(found.skipped);
+        return new FileChanges(found.changes, reasons);
+    }
+
+    private static List<Change> differences(SortedMap<String, @Nullable String> values, ConfigTable now, FileSecrets secrets) {
+        List<Change> differences = new ArrayList<>();
+        values.forEach((name, value) -> {
+            if (value != null && (secrets.isSecret(name) || now.get(name).filter(it -> it.value().equals(value)).isEmpty())) {
+                differences.add(new Change(name, value, Expectation.none()));
+            }
+        });
+        return differences;
+    }
+
+    /** Removes the names {@code drifted} from {@code differences}, with the rest of their lists. Returns that rest. */
+    private static List<Violation> leaveOutDrift(Set<String> drifted, List<Change> differences) {
+        Set<String> roots = drifted.stream().map(it -> Name.of(it).root()).collect(Collectors.toSet());
+        differences.removeIf(it -> drifted.contains(it.name()));
+        List<Violation> reasons = new ArrayList<>();
+        leaveOut(differences.stream().filter(it -> roots.contains(Name.of(it.name()).root())).toList(), OF_DRIFTED_LIST,
+                differences, reasons);
+        return reasons;
+    }
+
+    private static FileChanges withWholeLists(List<Change> changes, List<Change> removals, Map<Change, String> refused,
+            ImportOptions options, WriteRules rules) {
         List<Violation> reasons = new ArrayList<>();
         refused.forEach((change, problem) -> reasons.add(new Violation(Checks.printable(change.name()), problem)));
         if (!refused.isEmpty() && !options.skipsRefused()) {
@@ -180,7 +220,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
 
     private static void leaveOut(List<Change> some, String reason, List<Change> changes, List<Violation> reasons) {
         some.forEach(it -> reasons.add(new Violation(Checks.printable(it.name()), reason)));
-        changes.removeAll(some);
+        changes.removeAll(new HashSet<>(some));
     }
 
     /** Rejects a file of which no value is left, unless it is <code>{}</code>. A replace would remove all other properties. */

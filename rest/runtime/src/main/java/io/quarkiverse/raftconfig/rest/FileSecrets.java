@@ -1,17 +1,25 @@
 package io.quarkiverse.raftconfig.rest;
 
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.NameRules;
+import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.state.ConfigTable;
+import io.quarkiverse.raftconfig.state.Transaction.Change;
 
 /**
- * What files have in place of secrets. None of it may overwrite a stored secret.
+ * The secrets of an imported file. What files have in place of a secret must not overwrite the stored one.
  *
  * @param now the properties of the store
  */
@@ -28,6 +36,24 @@ record FileSecrets(ConfigTable now, NameRules names) {
         SortedMap<String, @Nullable String> real = new TreeMap<>();
         values.forEach((name, value) -> real.put(name, value != null && value.isBlank() && isSecret(name) ? null : value));
         return real;
+    }
+
+    /**
+     * Removes the new values of secrets that the store has. In a list that changes otherwise, they stay: the stored secret may
+     * belong to another element.
+     */
+    void removeStored(List<Change> differences) {
+        Predicate<Change> isStored = it -> it.value() != null && isSecret(it.name()) && now.get(it.name()).isPresent();
+        Set<String> changedLists = differences.stream().filter(isStored.negate())
+                .flatMap(it -> Name.of(it.name()).listsAround().stream()).collect(Collectors.toSet());
+        differences.removeIf(isStored.and(it -> Collections.disjoint(changedLists, Name.of(it.name()).listsAround())));
+    }
+
+    /** The secrets among the names of a file that the store could have, but lacks even after {@code changes}. */
+    List<String> missing(Stream<String> inFile, List<Change> changes) {
+        Set<String> written = changes.stream().map(Change::name).collect(Collectors.toSet());
+        return inFile.filter(it -> names.isSecret(it) && now.get(it).isEmpty() && !written.contains(it)
+                && PropertyName.problem(it) == null && !names.isProtected(it)).toList();
     }
 
     /**

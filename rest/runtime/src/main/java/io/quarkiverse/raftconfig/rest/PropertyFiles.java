@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -14,7 +16,6 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
@@ -43,9 +44,8 @@ import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.quarkiverse.raftconfig.state.ConfigTable;
 import io.quarkiverse.raftconfig.state.Outcome;
-import io.quarkiverse.raftconfig.state.Transaction;
+import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.state.VisibleState;
-import io.quarkiverse.raftconfig.write.RequiredTrials;
 import io.quarkiverse.raftconfig.write.Write;
 import io.quarkiverse.raftconfig.write.Written;
 import io.smallrye.mutiny.Uni;
@@ -65,7 +65,6 @@ final class PropertyFiles {
     private final NameRules names;
     private final Shadows shadows;
     private final PropertyUses uses;
-    private final RequiredTrials trials;
 
     PropertyFiles(Responses responses, WriteResponses writeResponses, ConfigClient client, Shadows shadows,
             PropertyUses uses) {
@@ -75,7 +74,6 @@ final class PropertyFiles {
         this.names = client.rules().names();
         this.shadows = shadows;
         this.uses = uses;
-        this.trials = new RequiredTrials(client.rules());
     }
 
     /**
@@ -114,17 +112,17 @@ final class PropertyFiles {
 
     Uni<ResponseBuilder> importFile(Call call) {
         MediaType type = MediaTypes.sent(call.headers(), MediaTypes.TEXT, MediaTypes.JSON, MediaTypes.YAML);
-        WriteRequest request = WriteRequest.of(call, WriteRequest.TRIABLE);
+        WriteRequest request = WriteRequest.of(call, WriteRequest.IMPORT);
         request.rejectIfNoneMatch(call.checks());
         if (request.idempotencyKey() != null && request.matchesAnyRevision()) {
             // A repetition is recognized by its key and its revision.
             call.checks().addViolation("ifMatch", "must be an ETag instead of * if there is an Idempotency-Key");
         }
         String named = call.oneOf("format", FORMATS);
-        ImportOptions options = ImportOptions.of(call);
+        ImportOptions options = ImportOptions.of(call, request);
         Caller caller = Caller.of(call);
         if (options.replaces()) {
-            caller.requireWriteBelow("");
+            caller.requireWriteBelow(options.prefix());
         }
         call.throwIfInvalid();
         FileFormat format = named != null ? FileFormat.of(named) : FileFormat.of(type);
@@ -136,7 +134,7 @@ final class PropertyFiles {
             }
             return read(format, text, options);
         })).runSubscriptionOn(Infrastructure.getDefaultWorkerPool()).flatMap(values -> {
-            Collection<String> written = Caller.withLists(values.keySet());
+            Collection<String> written = Caller.withLists(values.keySet().stream().filter(options::covers).toList());
             // The import is rejected only if it changes them, and can skip them.
             written.removeIf(caller.rights()::needAdminFor);
             caller.require(Right.WRITE, written);
@@ -151,7 +149,8 @@ final class PropertyFiles {
     private SortedMap<String, @Nullable String> read(FileFormat format, String text, ImportOptions options) {
         OtherContent.rejectText(text, format);
         FileValues file = format.read(text, client.rules().limits().importBytes());
-        SortedMap<String, @Nullable String> values = file.byName();
+        SortedMap<String, @Nullable String> values = new TreeMap<>(file.byName());
+        values.keySet().removeIf(it -> options.ignores(it, names));
         boolean hasProperties = values.entrySet().stream().anyMatch(it -> it.getValue() != null || names.isSecret(it.getKey()));
         if (!hasProperties && !file.isEmptyOnPurpose()) {
             throw Problem.invalid("body", (text.isEmpty() ? "is empty" : "has no properties with a value")
@@ -159,9 +158,9 @@ final class PropertyFiles {
                     + "purpose, send {} as JSON or YAML");
         }
         OtherContent.rejectValues(values, text, format, options.replaces());
-        if (options.replaces() && file.isOnlyForProfiles()) {
+        if (options.replaces() && file.isOnlyForProfiles() && !options.prefix().startsWith("%")) {
             throw Problem.invalid("body", "is only for some profiles of Spring, so mode=replace would remove the properties of "
-                    + "all others. Import it with mode=merge");
+                    + "all others. Import it with mode=merge, or with a prefix such as %dev.");
         }
         return values;
     }
@@ -192,31 +191,15 @@ final class PropertyFiles {
         if (seen >= 0 && !state.reaches(seen)) {
             return repeated(file, request, state);
         }
-        // As in an export, so temporary values count as different only if the file changes what stays after them.
-        ConfigTable table = state.lastingAt(seen < 0 ? state.revision() : seen);
-        FileChanges found = request.caller().auditRejection(
+        ImportDraft draft = request.caller().auditRejection(
                 "import " + PropertyName.shortened(file.values().keySet(), name -> name), request.isDryRun(),
-                () -> changes(file, table, state));
-        Transaction transaction = request.transaction(request.comment(), found.changes()).expecting(table.revision());
-        return client
-                .write(request.write(Write.Kind.IMPORT, transaction).guardedBy(file.options().guards())
-                        .with(Write.Option.AFTER_READ))
+                () -> ImportDraft.of(file, state, seen < 0 ? state.revision() : seen, client, uses));
+        FileChanges found = draft.found();
+        return client.write(draft.write().with(Write.Option.AFTER_READ))
                 .onFailure(it -> it instanceof Refused && !file.options().skipsRefused()
                         && found.withoutHalves(client, uses).changes().size() < found.changes().size())
                 .transform(refused -> Problem.notImported(false, ((Refused) refused).violations()))
-                .flatMap(written -> response(written, table, file, found));
-    }
-
-    private FileChanges changes(Import file, ConfigTable table, VisibleState state) {
-        WriteRequest request = file.request();
-        boolean skipsRefused = file.options().skipsRefused();
-        Write empty = request.write(Write.Kind.IMPORT, request.transaction(null, List.of()));
-        // A dry run ignores that a change needs a trial, unless it is to show what is left out.
-        FileChanges possible = FileChanges.of(file, table, client.rules(),
-                change -> request.isDryRun() && !skipsRefused ? null : trials.problem(change, empty, state));
-        FileChanges found = skipsRefused ? possible.withoutHalves(client, uses) : possible;
-        found.requireValues(file, new FileSecrets(table, names));
-        return found;
+                .flatMap(written -> response(written, draft));
     }
 
     /**
@@ -229,34 +212,32 @@ final class PropertyFiles {
                 request.write(Write.Kind.IMPORT, request.transaction(null, List.of()).expecting(request.matchedRevision())))) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }
-        // Without the properties from before, the whole file counts as different.
-        FileChanges found = FileChanges.of(file, new ConfigTable(done, Collections.emptyNavigableMap()), client.rules(),
-                change -> null);
-        if (!request.skipsApproval() && found.changes().stream().anyMatch(it -> names.needsApproval(it.name()))) {
+        ImportDraft draft = ImportDraft.ofWholeFile(file, new ConfigTable(done, Collections.emptyNavigableMap()),
+                client.rules());
+        if (!request.skipsApproval() && draft.found().changes().stream().anyMatch(it -> names.needsApproval(it.name()))) {
             // It was only proposed.
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }
-        return writeResponses.response(request, 200, done, withSkipped(Json.object().put("revision", done), file, found));
+        return writeResponses.response(request, 200, done, draft.addTo(Json.object().put("revision", done)));
     }
 
-    private Uni<ResponseBuilder> response(Written written, ConfigTable before, Import file, FileChanges found) {
+    private Uni<ResponseBuilder> response(Written written, ImportDraft draft) {
+        WriteRequest request = draft.file().request();
         if (written.proposal() != null) {
-            return writeResponses.proposed(file.request(), written, withSkipped(Json.object(), file, found));
+            return writeResponses.proposed(request, written, draft.addTo(Json.object()));
         }
         Outcome.Applied outcome = written.applied();
-        ObjectNode view = withSkipped(Json.object().put("revision", outcome.revision()), file, found);
+        ObjectNode view = draft.addTo(Json.object().put("revision", outcome.revision()));
         if (outcome.tellsAll()) {
-            writeResponses.addChanges(view, outcome.results().stream()
-                    .map(it -> new PropertyChange(it.name(), before.get(it.name()).orElse(null), it.property())).toList());
+            Set<String> confirmed = draft.confirmed().stream().map(Change::name).collect(Collectors.toSet());
+            if (request.isDryRun() && !request.skipsApproval()
+                    && outcome.results().stream().anyMatch(it -> names.needsApproval(it.name()))) {
+                view.put("needsApproval", true);
+            }
+            writeResponses.addChanges(view, outcome.results().stream().filter(it -> !confirmed.contains(it.name()))
+                    .map(it -> new PropertyChange(it.name(), draft.before().get(it.name()).orElse(null), it.property()))
+                    .toList());
         }
-        return writeResponses.response(file.request(), written, 200, outcome.revision(), view);
-    }
-
-    private static ObjectNode withSkipped(ObjectNode view, Import file, FileChanges found) {
-        if (file.options().skipsRefused()) {
-            ArrayNode skipped = view.putArray("skipped");
-            found.skipped().forEach(it -> skipped.addObject().put("name", it.name()).put("reason", it.message()));
-        }
-        return view;
+        return writeResponses.response(request, written, 200, outcome.revision(), view);
     }
 }

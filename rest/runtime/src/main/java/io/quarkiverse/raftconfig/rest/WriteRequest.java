@@ -38,6 +38,8 @@ record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, bool
 
     /** The parameters of a write whose new values instances can try first. */
     static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "trial" };
+    /** Those of an import, which can also answer in plain text. */
+    static final String[] IMPORT = { "dryRun", "await", "approval", "comment", "trial", "text" };
     /** The parameters of a write that can also begin and end later. */
     static final String[] PLANNABLE = { "dryRun", "await", "approval", "comment", "trial", "at" };
 
@@ -55,7 +57,7 @@ record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, bool
         Set<String> its = Set.of(parameters);
         Checks checks = call.checks();
         boolean isDryRun = its.contains("dryRun") && "true".equals(call.oneOf("dryRun", "true", "false"));
-        TrialReport trial = its.contains("trial") ? trial(call, isDryRun) : null;
+        TrialReport trial = its.contains("trial") ? trial(call, isDryRun, its.contains("text")) : null;
         String match = call.header("If-Match");
         Long ifMatch = "*".equals(match) ? Long.valueOf(ANY)
                 : ETags.newest(match, checks, "must be * or an ETag, such as \"42\"");
@@ -76,12 +78,12 @@ record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, bool
                 key == null ? null : StampedCommand.keyOf(Caller.of(call).name(), key));
     }
 
-    private static @Nullable TrialReport trial(Call call, boolean isDryRun) {
+    private static @Nullable TrialReport trial(Call call, boolean isDryRun, boolean offersText) {
         String trial = call.get("trial");
         String leaveOut = call.get("leaveOut");
         boolean acceptsUnjudged = call.oneOf("unjudged", "accept") != null;
         boolean isTried = trial != null && !trial.equals("none");
-        boolean sendsEvents = call.wantsEvents(isTried);
+        boolean sendsEvents = !(offersText && call.wantsOnlyText()) && call.wantsEvents(isTried);
         if (trial == null || !isTried) {
             if (leaveOut != null) {
                 call.checks().addViolation("leaveOut", "must be sent together with trial, such as trial=20s");

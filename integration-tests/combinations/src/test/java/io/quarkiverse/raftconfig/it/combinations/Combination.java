@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
+import java.util.Map;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import io.quarkiverse.raftconfig.core.FeatureLevel;
  * it, and add its rules to the table in {@link CombinationsTest}.
  */
 record Combination(Name name, Operation operation, Timing timing, Safeguard safeguard, Api api, Through through,
-        Attempts attempts, Value value, Level level) {
+        Attempts attempts, Value value, Level level, Pipeline pipeline) {
 
     enum Name {
         PLAIN("shop.limit"),
@@ -112,6 +113,29 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
         }
     }
 
+    /** The parameters of an import. Somebody else has written the old value. */
+    enum Pipeline {
+        NONE(Map.of()),
+        /** All that don't prevent this change. The prefix is added to them. */
+        GUARDED(Map.of("mode", "replace", "maxRemovals", "0", "unused", "reject", "logLevels", "keep", "source", "git",
+                "commit", "abc", "drift", "overwrite")),
+        REJECTS_DRIFT(Map.of("source", "git")),
+        KEEPS_DRIFT(Map.of("source", "git", "drift", "keep")),
+        KEEPS_SECRETS(Map.of("secrets", "missing"));
+
+        @SuppressWarnings("ImmutableEnumChecker")
+        final Map<String, String> parameters;
+
+        Pipeline(Map<String, String> parameters) {
+            this.parameters = parameters;
+        }
+    }
+
+    /** Whether it is an import that must leave the old value, and succeed. */
+    boolean keepsOldValue() {
+        return pipeline == Pipeline.KEEPS_DRIFT || (pipeline == Pipeline.KEEPS_SECRETS && name == Name.SECRET);
+    }
+
     static final String OLD_VALUE = "1111111";
 
     /** Null for a removal. */
@@ -127,6 +151,7 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
     private boolean exists() {
         return !(api == Api.JAVA && (operation == Operation.IMPORT || timing == Timing.AFTER_A_DURATION))
                 && !(operation == Operation.REMOVE && value == Value.UNUSABLE)
+                && (pipeline == Pipeline.NONE || (operation == Operation.IMPORT && timing == Timing.NOW))
                 && (level == Level.NEWEST || (timing != Timing.NOW && through == Through.MEMBER));
     }
 

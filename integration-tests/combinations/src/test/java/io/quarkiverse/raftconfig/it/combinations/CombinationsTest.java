@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
+import io.quarkiverse.raftconfig.it.combinations.Combination.Pipeline;
 import static io.quarkiverse.raftconfig.it.combinations.Combination.Api.HTTP;
 import static io.quarkiverse.raftconfig.it.combinations.Combination.Name.SECRET;
 import static io.quarkiverse.raftconfig.it.combinations.Combination.Operation.IMPORT;
@@ -43,6 +44,8 @@ class CombinationsTest {
         // guide.md and http-api.md
         FILES_AND_ROLLBACKS_ARE_NOT_PLANNED(400, "\"(at|until)\"|later",
                 it -> (it.operation() == IMPORT || it.operation() == ROLLBACK) && it.timing() != NOW),
+        // git.md
+        A_CHANGE_BY_HAND_IS_NOT_OVERWRITTEN(409, "\"kind\":\"WRITTEN\"", it -> it.pipeline() == Pipeline.REJECTS_DRIFT),
         // safe-changes.md
         A_ROLLBACK_IS_NOT_TRIED(400, "trial", it -> it.operation() == ROLLBACK && it.safeguard() == TRIED),
         A_LATER_BEGIN_IS_NOT_TRIED(400, "trial", it -> it.timing().beginsLater() && it.safeguard() == TRIED),
@@ -69,7 +72,7 @@ class CombinationsTest {
         }
 
         static List<Rule> rejecting(Combination write) {
-            return Stream.of(values()).filter(it -> it.rejects.test(write)).toList();
+            return write.keepsOldValue() ? List.of() : Stream.of(values()).filter(it -> it.rejects.test(write)).toList();
         }
 
         boolean explains(Answer answer) {
@@ -111,7 +114,7 @@ class CombinationsTest {
 
     private static Combination overHttp(Name name, Operation operation, Safeguard safeguard) {
         return new Combination(name, operation, Timing.WITH_AN_END, safeguard, Api.HTTP, Through.MEMBER, Attempts.RETRIED,
-                Value.USABLE, Level.NEWEST);
+                Value.USABLE, Level.NEWEST, Pipeline.NONE);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -131,7 +134,9 @@ class CombinationsTest {
         List<Rule> rules = Rule.rejecting(write);
         try {
             Scenario scenario = new Scenario(write);
-            if (rules.isEmpty()) {
+            if (write.keepsOldValue()) {
+                scenario.keep();
+            } else if (rules.isEmpty()) {
                 scenario.make(needsApproval(write));
             } else {
                 Answer answer = scenario.reject();

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
+import io.quarkiverse.raftconfig.it.combinations.Combination.Pipeline;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -91,6 +92,10 @@ final class Request {
         });
         if (write.operation() == Operation.IMPORT) {
             request.header("If-Match", "\"" + revision + "\"");
+            write.pipeline().parameters.forEach(request::query);
+            if (write.pipeline() == Pipeline.GUARDED) {
+                request.query("prefix", name);
+            }
         } else if (write.name() == Name.SECRET) {
             request.header("If-Match", "*");
         }

@@ -80,6 +80,18 @@ final class Scenario {
         return answer;
     }
 
+    /** Sends an import that must succeed, and change nothing. */
+    void keep() {
+        long before = installation.revision();
+
+        Answer answer = send(this::sendRequest);
+
+        assertThat(answer.status()).as("the status of %s", answer).isEqualTo(200);
+        step(OLD_VALUE, List.of());
+        assertThat(installation.revision()).as("the revision").isEqualTo(before);
+        timeline.assertIs(OLD_VALUE, List.of());
+    }
+
     /** Sends a write that must be made. */
     void make(boolean needsApproval) {
         Instant sentAt = installation.now();

@@ -200,6 +200,34 @@ class ConsoleHistoryIT {
     }
 
     @Test
+    void aFileCanReplaceOneTeamAndKeepItsSecrets() {
+        // given a team with a property and a secret, and a file with two secrets and a log level
+        CONSOLE.nodes().put("alice", "team.old", "1");
+        CONSOLE.nodes().put("alice", "team.token", "stored");
+        Visitor alice = CONSOLE.visitor("alice");
+        alice.go("Files");
+        drop(alice, "team.properties", "team.new=2\nteam.token=other\nteam.password=\nquarkus.log.level=DEBUG\n");
+        alice.sees("3 differences");
+        alice.sees("Secrets that still need a value");
+
+        // when a user keeps secrets and log levels, and replaces only this team
+        alice.page().getByLabel("Keep the secrets that are already stored").check();
+        alice.sees("2 differences");
+        alice.page().getByLabel("Keep the log levels as they are").check();
+        alice.sees("1 difference");
+        alice.page().getByLabel("Only names below (optional)").fill("team.");
+        alice.page().getByLabel("Remove the properties that the file does not have").check();
+
+        // then one property is added, and one removed
+        alice.sees("2 differences");
+        assertThat(alice.page().locator(".changes")).containsText("team.old");
+
+        // unless the application must use each name
+        alice.page().getByLabel("Reject names that the application does not use").check();
+        alice.sees("team.new is not used by this application");
+    }
+
+    @Test
     void eachFileIsImportedWithItsOwnOptions() {
         // given a user who has looked at what a file would remove
         CONSOLE.nodes().put("alice", "option.kept", "yes");

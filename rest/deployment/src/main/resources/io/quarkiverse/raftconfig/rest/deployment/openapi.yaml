@@ -880,7 +880,8 @@ paths:
         Writes the differences as one revision, or nothing. YAML and `.properties` files are read as Quarkus reads them. A list in the
         file replaces the whole list. Secrets that are missing from the file, or have no value or an empty one there, are kept. A
         file is rejected if it is no configuration, such as an error response, or if it has no value that can be imported, unless it
-        is `{}`. The encoding is that of the byte order mark, else that of `Content-Type`, else UTF-8.
+        is `{}`. The encoding is that of the byte order mark, else that of `Content-Type`, else UTF-8. If `Accept` has only
+        `text/plain`, the response is a text for people, also after an error.
       parameters:
         - name: mode
           in: query
@@ -893,6 +894,43 @@ paths:
             large names and values, values that the application could not use or that another tool has encrypted, and new values
             that must be tried first; and with them the rest of their element of a list or map. Without it, they cause the import to be rejected.
           schema: {type: string, enum: [refused]}
+        - name: prefix
+          in: query
+          description: >-
+            Changes only the properties below this, such as `shop.`, so `mode=replace` needs only the right for them. Other names in the
+            file can't be stored. As for rights, `shop` does not cover `shopping.x` or `%prod.shop.x`.
+          schema: {type: string, maxLength: 255}
+        - name: source
+          in: query
+          description: >-
+            Where the file comes from, such as a repository and a path: the same for all of its versions, without blanks. The comment in
+            the history begins with it, and has at most 600 more characters. See `drift`.
+          schema: {type: string, maxLength: 200}
+        - name: commit
+          in: query
+          description: The version of the file, for the history; only with `source`.
+          schema: {type: string, maxLength: 100}
+        - name: drift
+          in: query
+          description: >-
+            Only with `source`: what happens if the import would change properties that were last written, removed or planned by
+            somebody else. `reject` fails with 409, also in a dry run; `keep` imports the rest of the file; `overwrite` imports all.
+            The response lists these properties in `drift`.
+          schema: {type: string, enum: [reject, keep, overwrite], default: reject}
+        - name: unused
+          in: query
+          description: With `reject`, the import fails with 422 if it gives a new value to a name that the application on this node does not use.
+          schema: {type: string, enum: [reject]}
+        - name: secrets
+          in: query
+          description: >-
+            With `missing`, secrets that the store has are kept, except in a list that changes. Without it, each secret with a value is
+            written, because secrets are never compared.
+          schema: {type: string, enum: [missing]}
+        - name: logLevels
+          in: query
+          description: With `keep`, log levels are neither written nor removed, nor are properties to which settings of logging refer.
+          schema: {type: string, enum: [keep]}
         - name: maxRemovals
           in: query
           description: The import is rejected with 422 if it would remove more properties than this.
@@ -930,6 +968,7 @@ paths:
             Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
           content:
             application/json: {schema: {$ref: '#/components/schemas/RaftConfigImported'}}
+            text/plain: {schema: {type: string}}
             text/event-stream: {schema: {type: string}}
         '202': {$ref: '#/components/responses/RaftConfigProposed'}
         '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
@@ -1676,7 +1715,8 @@ components:
         Try the new values for this time, `10s` to `600s`, before they are written: first on one instance of each application, then on
         all. If one fails requests, is no longer ready or can't read a value, the request fails with 422 `refused` and the reason; if
         one disappears, if the applications had nothing to do with the values, or if there is another trial, with 409. Then nothing has
-        changed. A property that no application declares is written without a trial. With `Accept: text/event-stream`, the response
+        changed. Values that need a restart are written with the others, without being tried. A property that no application
+        declares is written without a trial. With `Accept: text/event-stream`, the response
         has an event `step` after each change, and a last event `result` with `status` and `body`. To take the trial back, end the
         request. With `none`, an administrator writes properties of `names.trial` without a trial, and `comment` must say why.
       schema: {type: string, pattern: '^([0-9]{1,9}(ms|s)|none)$', examples: [20s, none]}
@@ -2458,6 +2498,22 @@ components:
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
         followers: {$ref: '#/components/schemas/RaftConfigFollowersAwaited'}
+    RaftConfigDrift:
+      type: array
+      description: 'Only for an import with `source`: what others have done to the properties that the file would change.'
+      items:
+        type: object
+        required: [name, kind]
+        properties:
+          name: {type: string}
+          kind:
+            type: string
+            enum: [WRITTEN, REMOVED, PLANNED, UNKNOWN]
+            description: '`UNKNOWN` has no other fields: the name is new, or was removed in a revision that the history no longer has.'
+          revision: {type: integer, format: int64}
+          by: {type: string}
+          at: {type: string, format: date-time, description: 'The time of the change; for a plan, when it is due.'}
+          comment: {type: [string, 'null']}
     RaftConfigImported:
       type: object
       required: [revision]
@@ -2469,11 +2525,21 @@ components:
           items: {$ref: '#/components/schemas/RaftConfigChange'}
         skipped:
           type: array
-          description: The properties that were left out; only with `skip=refused`.
+          description: The properties that were left out; only with `skip=refused`, or `drift=keep` for the rest of a list.
           items:
             type: object
             required: [name, reason]
             properties: {name: {type: string}, reason: {type: string, description: 'Why it was left out, and what to do.'}}
+        drift: {$ref: '#/components/schemas/RaftConfigDrift'}
+        confirmed:
+          type: array
+          description: 'Only with `source`: the properties that were written again with the same value, to record the source.'
+          items: {type: string}
+        missingSecrets:
+          type: array
+          description: The secrets that the file names, and the store lacks after the import. Missing if there are none.
+          items: {type: string}
+        needsApproval: {type: boolean, description: '`true` in a dry run of an import that would become a proposal, otherwise missing.'}
         trial: {$ref: '#/components/schemas/RaftConfigTrialStep'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
@@ -2757,6 +2823,7 @@ components:
           type: array
           description: With `invalid-request` and `refused`.
           items: {$ref: '#/components/schemas/RaftConfigViolation'}
+        drift: {$ref: '#/components/schemas/RaftConfigDrift'}
         currentRevision: {type: integer, format: int64, description: With `revision-mismatch` of a property or the store.}
         currentIndex: {type: integer, format: int64, description: With `revision-mismatch` of the membership.}
         oldestRevision: {type: integer, format: int64, description: With `revision-compacted`.}

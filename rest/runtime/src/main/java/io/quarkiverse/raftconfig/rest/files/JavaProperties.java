@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /** Reads and writes {@code .properties} files as {@link Properties} does, but sorted by name and without the date. */
@@ -32,6 +33,10 @@ final class JavaProperties {
     /** Separates documents for Spring Boot. For others it is a comment, unless it continues a line. */
     private static final Pattern DOCUMENT = Pattern.compile("(?m)^(?<!\\\\[\r\n])(?<!\\\\\r\n)[#!]---[ \t]*$");
 
+    private static final String NOT_SHOWN = " is secret and not shown";
+    /** In an export, it is what {@code null} is in the other formats. */
+    private static final Pattern HIDDEN = Pattern.compile("(?m)^# (\\S{1," + PropertyName.BYTES_MAX + "})" + NOT_SHOWN + "$");
+
     static void rejectYaml(String text) {
         if (YAML.matcher(text).find() && !EQUALS_SIGN.matcher(text).find()) {
             throw Problem.invalid("body",
@@ -43,6 +48,7 @@ final class JavaProperties {
     static void read(String text, FileValues values) {
         DOCUMENT.splitAsStream(text).forEach(document -> {
             readDocument(document, values);
+            HIDDEN.matcher(document).results().forEach(it -> values.add(it.group(1), null));
             values.endDocument();
         });
     }
@@ -71,7 +77,7 @@ final class JavaProperties {
         StringBuilder text = new StringBuilder();
         for (Property property : properties) {
             if (secret.test(property.name())) {
-                text.append("# ").append(property.name()).append(" is secret and not shown\n");
+                text.append("# ").append(property.name()).append(NOT_SHOWN).append('\n');
             } else {
                 text.append(line(property));
             }

@@ -82,6 +82,12 @@ public final class Call {
                 : MediaTypes.accepted(headers, MediaTypes.JSON));
     }
 
+    /** Some clients prefer text by default, but expect JSON. So this is false if JSON or events are acceptable too. */
+    public boolean wantsOnlyText() {
+        return MediaTypes.isAccepted(headers, MediaTypes.TEXT) && !MediaTypes.isAccepted(headers, MediaTypes.JSON)
+                && !MediaTypes.isAccepted(headers, MediaTypes.EVENTS);
+    }
+
     /** A parameter of the query; null if missing. */
     public @Nullable String get(String name) {
         List<String> values = uri.getQueryParameters().get(name);

@@ -33,16 +33,32 @@ public final class MediaTypes {
      * @throws Problem if the client accepts none of them
      */
     public static MediaType accepted(HttpHeaders headers, MediaType... offered) {
-        List<MediaType> ranges;
-        try {
-            ranges = headers.getAcceptableMediaTypes();
-        } catch (IllegalArgumentException | WebApplicationException e) {
+        List<MediaType> ranges = ranges(headers);
+        if (ranges == null) {
             throw Problem.invalid("Accept", "must be a list of media types");
         }
         // The ranges are sorted: the best quality first, and among equals the most specific.
-        return Stream.of(offered).filter(it -> range(ranges, it).filter(range -> !refuses(range)).isPresent())
+        return Stream.of(offered).filter(it -> isAccepted(ranges, it))
                 .min(Comparator.comparing(it -> ranges.indexOf(range(ranges, it).orElseThrow())))
                 .orElseThrow(() -> Problem.notAcceptable(names(offered)));
+    }
+
+    static boolean isAccepted(HttpHeaders headers, MediaType type) {
+        List<MediaType> ranges = ranges(headers);
+        return ranges != null && isAccepted(ranges, type);
+    }
+
+    private static boolean isAccepted(List<MediaType> ranges, MediaType type) {
+        return range(ranges, type).filter(range -> !refuses(range)).isPresent();
+    }
+
+    /** Null if the header is invalid. */
+    private static @Nullable List<MediaType> ranges(HttpHeaders headers) {
+        try {
+            return headers.getAcceptableMediaTypes();
+        } catch (IllegalArgumentException | WebApplicationException e) {
+            return null;
+        }
     }
 
     private static Optional<MediaType> range(List<MediaType> ranges, MediaType type) {

@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.TrialFailed;
 import io.quarkiverse.raftconfig.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.write.ChangedByOthers;
 import io.quarkiverse.raftconfig.write.ConflictException;
 import io.quarkiverse.raftconfig.write.RejectedWrite;
 
@@ -180,6 +181,10 @@ public final class Problem extends RuntimeException {
             return limit(limit);
         } else if (failure instanceof ConflictException || failure instanceof TrialFailed) {
             return conflict(text(failure));
+        } else if (failure instanceof ChangedByOthers changed) {
+            Problem problem = conflict(text(failure));
+            Views.addDrift(problem.body, changed.drift());
+            return problem;
         } else if (failure instanceof RejectedWrite rejected) {
             return switch (rejected.reason()) {
                 case INVALID -> invalid(rejected.field(), text(failure));

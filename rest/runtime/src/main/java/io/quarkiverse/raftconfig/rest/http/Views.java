@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.state.PlanEvent;
 import io.quarkiverse.raftconfig.state.Proposal;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.VisibleState;
+import io.quarkiverse.raftconfig.write.Drift;
 
 /** The JSON of properties and revisions. */
 public final class Views {
@@ -80,6 +81,18 @@ public final class Views {
 
     public static ObjectNode change(PropertyChange change, NameRules rules) {
         return addChange(change, Json.object().put("name", change.name()), rules);
+    }
+
+    public static void addDrift(ObjectNode view, List<Drift> drift) {
+        ArrayNode list = view.putArray("drift");
+        for (Drift each : drift) {
+            ObjectNode its = list.addObject().put("name", each.name()).put("kind", each.kind().name());
+            Drift.Author author = each.author();
+            if (author != null) {
+                its.put("revision", author.revision()).put("by", author.by()).put("at", author.at().toString())
+                        .put("comment", author.comment());
+            }
+        }
     }
 
     /** A planned change. Without {@code masked}, the value null stands for a removal. */

@@ -10,6 +10,8 @@ import { t } from './texts.js';
 /** @type {Record<string, string>} */
 const FORMATS = { properties: 'text/plain', yaml: 'application/yaml', json: 'application/json' };
 
+const OPTIONS = /** @type {const} */ (['replace', 'skip', 'keepSecrets', 'keepLogLevels', 'rejectUnused']);
+
 /** Otherwise nothing happens if the same file is chosen again, after it was corrected. */
 const forget = (/** @type {any} */ event) => (event.target.value = '');
 
@@ -18,9 +20,13 @@ const forget = (/** @type {any} */ event) => (event.target.value = '');
  * @property {File} file
  * @property {string} [format]
  * @property {string} [comment] why it is imported
- * @property {boolean} replace
- * @property {boolean} skip
- * @property {{ changes: import('./parts.js').Change[], skipped?: any[] }} [preview]
+ * @property {string} [prefix] of the names that it may change
+ * @property {boolean} [replace]
+ * @property {boolean} [skip]
+ * @property {boolean} [keepSecrets]
+ * @property {boolean} [keepLogLevels]
+ * @property {boolean} [rejectUnused]
+ * @property {{ changes: import('./parts.js').Change[], skipped?: any[], missingSecrets?: string[] }} [preview]
  * @property {string} [eTag] the state that the preview is based on
  * @property {string} [problem]
  */
@@ -34,12 +40,12 @@ export class Files extends Part {
      * Shows what an import would change.
      *
      * @param {File} file
-     * @param {{ replace: boolean, skip: boolean, comment?: string }} [options]
+     * @param {Partial<Import>} [options]
      * @param {string} [problem] why it is read again
      */
-    async read(file, { replace, skip, comment } = { replace: false, skip: false }, problem) {
+    async read(file, options = {}, problem) {
         /** @type {Import} */
-        const wanted = { file, replace, skip, comment, problem };
+        const wanted = { ...options, file, problem, preview: undefined };
         this.#import = wanted;
         this.app.update();
         try {
@@ -67,8 +73,18 @@ export class Files extends Part {
      * @param {Import} wanted
      * @param {boolean} dryRun
      */
-    async #send({ file, format = '', replace, skip, comment, eTag = '' }, dryRun) {
-        const query = { format, dryRun, mode: replace ? 'replace' : 'merge', skip: skip ? 'refused' : '', comment };
+    async #send({ file, format = '', prefix, comment, eTag = '', ...options }, dryRun) {
+        const query = {
+            format,
+            dryRun,
+            prefix,
+            comment,
+            mode: options.replace ? 'replace' : 'merge',
+            skip: options.skip ? 'refused' : '',
+            secrets: options.keepSecrets ? 'missing' : '',
+            logLevels: options.keepLogLevels ? 'keep' : '',
+            unused: options.rejectUnused ? 'reject' : '',
+        };
         const headers = { 'If-Match': eTag, 'Content-Type': FORMATS[format] };
         return this.app.api.ask('POST', 'import', { query, headers, body: file });
     }
@@ -188,12 +204,12 @@ export class Files extends Part {
     #importing() {
         const wanted = this.#import;
         const choose = (/** @type {any} */ event) => this.read(event.target.files[0]);
-        const option = (/** @type {Import} */ { file, ...options }, /** @type {'replace' | 'skip'} */ name) =>
+        const option = (/** @type {Import} */ { file, ...options }, /** @type {(typeof OPTIONS)[number]} */ name) =>
             html`<p>
                 <label>
                     <input
                         type="checkbox"
-                        .checked=${options[name]}
+                        .checked=${Boolean(options[name])}
                         @change=${(/** @type {any} */ event) => this.read(file, { ...options, [name]: event.target.checked })}
                     />
                     ${t(name)}
@@ -206,7 +222,19 @@ export class Files extends Part {
             </label>
             ${wanted
                 ? html`<h3 translate="no">${wanted.file.name}</h3>
-                      ${option(wanted, 'replace')} ${option(wanted, 'skip')}`
+                      <p>
+                          <label>
+                              ${t('importPrefix')}
+                              <input
+                                  type="text"
+                                  spellcheck="false"
+                                  .value=${wanted.prefix ?? ''}
+                                  @change=${(/** @type {any} */ event) =>
+                                      this.read(wanted.file, { ...wanted, prefix: event.target.value.trim() })}
+                              />
+                          </label>
+                      </p>
+                      ${OPTIONS.map((name) => option(wanted, name))}`
                 : nothing}
             ${problem(wanted?.problem)} ${wanted?.preview ? this.#difference(wanted, wanted.preview) : nothing}`;
     }
@@ -215,13 +243,19 @@ export class Files extends Part {
      * @param {Import} wanted
      * @param {NonNullable<Import['preview']>} preview
      */
-    #difference(wanted, { changes, skipped = [] }) {
+    #difference(wanted, { changes, skipped = [], missingSecrets = [] }) {
         return html`<h3>${changes.length ? t('importPreview', { n: changes.length }) : t('nothingDiffers')}</h3>
             ${changeList(changes)}
             ${skipped.length
                 ? html`<h3>${t('skipped')}</h3>
                       <ul>
                           ${skipped.map((it) => html`<li><code translate="no">${it.name}</code> ${worded(it.reason)}</li>`)}
+                      </ul>`
+                : nothing}
+            ${missingSecrets.length
+                ? html`<h3>${t('missingSecrets')}</h3>
+                      <ul>
+                          ${missingSecrets.map((name) => html`<li><code translate="no">${name}</code></li>`)}
                       </ul>`
                 : nothing}
             ${changes.length

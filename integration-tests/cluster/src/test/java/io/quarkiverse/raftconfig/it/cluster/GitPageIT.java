@@ -1,0 +1,240 @@
+package io.quarkiverse.raftconfig.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of {@code docs/git.md}, with two clusters and a Git repository. Needs {@code git} and {@code curl}. */
+@Tag("thorough")
+class GitPageIT {
+    private static final Path PAGE = Path.of("..", "..", "docs", "git.md");
+    private static final String API = "/raft-config/v1";
+    private static final List<Cluster> CLUSTERS = Stream.of("staging", "production").map(
+            it -> Cluster.of(ThreeReplicas.app(), ThreeReplicas.directory(GitPageIT.class).resolve(it), Cluster.SMALL_JVM, 1))
+            .toList();
+    private static final Replica STAGING = CLUSTERS.get(0).replicas().get(0);
+    private static final Replica PRODUCTION = CLUSTERS.get(1).replicas().get(0);
+
+    private final Path repository;
+
+    private record Run(int exitCode, String output) {
+        String success() {
+            assertThat(exitCode).as(output).isZero();
+            return output;
+        }
+
+        String failure() {
+            assertThat(exitCode).as(output).isNotZero();
+            return output;
+        }
+    }
+
+    GitPageIT(@TempDir Path repository) {
+        this.repository = repository;
+    }
+
+    @BeforeAll
+    static void start() {
+        STAGING.start();
+        PRODUCTION.start();
+        CLUSTERS.forEach(Cluster::start);
+    }
+
+    @AfterAll
+    static void stop() {
+        CLUSTERS.forEach(Cluster::close);
+    }
+
+    /** Staging has one property, which the repository has taken over. Production has none. */
+    @BeforeEach
+    void setUp() throws Exception {
+        for (Replica cluster : List.of(STAGING, PRODUCTION)) {
+            for (String name : values(cluster).keySet()) {
+                assertThat(cluster.ask(Cluster.START_TIMEOUT, "DELETE", API + "/properties/" + name, null).status())
+                        .isEqualTo(200);
+            }
+        }
+        Api.write(STAGING, "shop.discount-percent", "10");
+        // Each test has sources of its own.
+        Files.writeString(repository.resolve("import.sh"),
+                block("Set up", "sh", 0).replace("acme/config/", repository.getFileName() + "/"));
+        run("mkdir staging production && git init -q . && git checkout -q -b main").success();
+        assertThat(run(block("Set up", "shell", 0)).success()).contains("Imported: no changes", "= shop.discount-percent");
+    }
+
+    @Test
+    void aPullRequestIsCheckedMergedAndAppliedOnce() throws Exception {
+        // when a branch is checked, then the report is that of the page, and nothing changes
+        run("git checkout -q -b sale").success();
+        commit("staging/shop.properties", "shop.banner=Sale\nshop.discount-percent=15\nshop.token=\n");
+        assertThat(run(block("Check a pull request", "shell", 0)).success()).isEqualTo(block("Check a pull request", "text", 0));
+        assertThat(values(STAGING)).isEqualTo(Map.of("shop.discount-percent", "10"));
+
+        // when it is merged and applied, then the history has its commit
+        String commit = run("git checkout -q main && git merge -q --no-ff -m Merge sale && git rev-parse --short HEAD").success();
+        assertThat(apply().success()).startsWith("Imported: 2 changes.");
+        assertThat(values(STAGING)).isEqualTo(Map.of("shop.banner", "Sale", "shop.discount-percent", "15"));
+        assertThat(STAGING.get(API + "/revisions/" + revision(STAGING)).json().path("comment").asText())
+                .endsWith("/staging/shop.properties at " + commit.strip() + " (2 properties)");
+
+        // and a repeated run makes no revision
+        long revision = revision(STAGING);
+        assertThat(apply().success()).startsWith("Imported: no changes.");
+        assertThat(revision(STAGING)).isEqualTo(revision);
+    }
+
+    @Test
+    void aFixByHandStaysUntilItIsInGit() throws Exception {
+        // given production, in which somebody has fixed a value
+        promote().success();
+        String check = block("Find drift", "shell", 0);
+        run(check).success();
+        PRODUCTION.ask(Cluster.START_TIMEOUT, "PUT", API + "/properties/shop.discount-percent?comment=The%20margin%20is%20negative",
+                "0");
+
+        // then the nightly check fails as on the page, whose cluster knows the names of its callers
+        String shown = block("Find drift", "text", 0).replace(" by ann", "");
+        assertThat(withoutNumbers(run(check).failure())).contains(withoutNumbers(shown));
+
+        // and the next merge does not take the fix back
+        commit("production/shop.properties", "shop.discount-percent=10\nshop.gift-wrap=true\n");
+        String apply = "sh import.sh \"$PRODUCTION\" production/shop.properties";
+        run(apply).failure();
+        run(apply + " drift=keep").success();
+        assertThat(values(PRODUCTION)).isEqualTo(Map.of("shop.discount-percent", "0", "shop.gift-wrap", "true"));
+
+        // when the fix is copied to the file, then Git decides again
+        commit("production/shop.properties", "shop.discount-percent=0\nshop.gift-wrap=true\n");
+        run(apply).success();
+        commit("production/shop.properties", "shop.discount-percent=5\nshop.gift-wrap=true\n");
+        run(apply).success();
+        assertThat(values(PRODUCTION)).containsEntry("shop.discount-percent", "5");
+    }
+
+    @Test
+    void twoTeamsLeaveEachOtherAlone() throws Exception {
+        commit("staging/seller.properties", "seller.name=Mugs\n");
+        assertThat(run("sh import.sh \"$STAGING\" staging/seller.properties").success()).contains("(after a restart)");
+        apply().success();
+        assertThat(values(STAGING)).isEqualTo(Map.of("seller.name", "Mugs", "shop.discount-percent", "10"));
+
+        commit("staging/shop.properties", "shop.discount-percent=10\nseller.name=Cups\n");
+        assertThat(apply().failure()).contains("! seller.name is not below the prefix shop.");
+    }
+
+    @Test
+    void aTypoFailsThePipeline() throws Exception {
+        commit("staging/shop.properties", "shop.discount-precent=15\n");
+        assertThat(apply().failure()).contains("Did you mean shop.discount-percent?");
+
+        // and so does one in the name of the file
+        run("sh import.sh \"$STAGING\" stagign/shop.properties").failure();
+        assertThat(values(STAGING)).isEqualTo(Map.of("shop.discount-percent", "10"));
+    }
+
+    @Test
+    void aPromotionNamesTheSecretThatProductionLacks() throws Exception {
+        Api.write(STAGING, "shop.token", "canary");
+
+        assertThat(promote().success()).contains("Secrets that the store lacks:\n! shop.token\n");
+
+        assertThat(values(PRODUCTION)).isEqualTo(Map.of("shop.discount-percent", "10"));
+        assertThat(run("git log -p").success()).doesNotContain("canary");
+    }
+
+    @Test
+    void aCopyOfTheStoreHasNoLogLevelsAndAFailedExportChangesNothing() throws Exception {
+        Api.write(STAGING, "quarkus.log.category.acme.level", "DEBUG");
+        String copy = block("Promote from staging to production", "shell", 1);
+        run(copy).success();
+        assertThat(values(PRODUCTION)).isEqualTo(Map.of("shop.discount-percent", "10"));
+
+        // when the export fails, then nothing is imported, also if curl passes the error on
+        String failing = copy.replace("/export", "/export?revision=999999");
+        assertThat(run(failing).failure()).contains("body is empty");
+        assertThat(run(failing.replace("--fail ", "")).failure()).contains("error response");
+        assertThat(values(PRODUCTION)).isEqualTo(Map.of("shop.discount-percent", "10"));
+    }
+
+    /** With a function in place of {@code gh}, which prints what it would send. */
+    @Test
+    void theStepsOfTheWorkflowFailAndCommentOnARejectedFile() throws Exception {
+        List<String> steps = Pattern.compile("(?m)^ {8}run: (.+)$").matcher(block("A workflow for GitHub Actions", "yaml", 0))
+                .results().map(it -> it.group(1)).toList();
+        String job = "set -o pipefail; API=$STAGING FILE=staging/shop.properties DRY_RUN=true NUMBER=7; gh() { cat; }; ";
+        commit("staging/shop.properties", "shop.discount-percent=many\n");
+
+        run("bash", job + steps.get(0)).failure();
+
+        assertThat(run("bash", job + steps.get(1)).success()).startsWith("staging/shop.properties\n~~~diff\n")
+                .contains("! shop.discount-percent ").endsWith("\n~~~\n");
+    }
+
+    private Run apply() throws Exception {
+        return run(block("Apply", "shell", 0));
+    }
+
+    private Run promote() throws Exception {
+        return run(block("Promote from staging to production", "shell", 0));
+    }
+
+    private void commit(String file, String text) throws Exception {
+        Files.writeString(repository.resolve(file), text);
+        run("git add " + file + " && git commit -q -m Change").success();
+    }
+
+    private Run run(String commands) throws Exception {
+        return run("sh", commands);
+    }
+
+    private Run run(String shell, String commands) throws Exception {
+        Path output = ThreeReplicas.directory(GitPageIT.class).resolve("output.txt");
+        ProcessBuilder builder = new ProcessBuilder(shell, "-ec", commands).directory(repository.toFile())
+                .redirectErrorStream(true).redirectOutput(output.toFile());
+        // The settings of the user and of a surrounding repository must not apply.
+        builder.environment().keySet().removeIf(it -> it.startsWith("GIT_") || it.equals("XDG_CONFIG_HOME"));
+        builder.environment().putAll(Map.of("HOME", repository.toString(), "GIT_CONFIG_NOSYSTEM", "1", "no_proxy", "*",
+                "STAGING", STAGING.uri() + API, "PRODUCTION", PRODUCTION.uri() + API, "LOGIN", "pipeline:password",
+                "GIT_AUTHOR_NAME", "Ann", "GIT_COMMITTER_NAME", "Ann", "EMAIL", "ann@example.com"));
+        Process process = Orphans.watch(builder.start());
+        assertThat(process.waitFor(1, TimeUnit.MINUTES)).as(commands).isTrue();
+        return new Run(process.exitValue(), Files.readString(output));
+    }
+
+    /** @param index among the blocks in this language after the heading */
+    private static String block(String heading, String language, int index) throws IOException {
+        String page = Files.readString(PAGE);
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(page.substring(page.indexOf("## " + heading)))
+                .results().toList().get(index).group(1);
+    }
+
+    private static String withoutNumbers(String text) {
+        return text.replaceAll("\\d+", "0");
+    }
+
+    private static Map<String, String> values(Replica cluster) {
+        Map<String, String> values = new TreeMap<>();
+        cluster.get(API + "/properties").json().path("properties")
+                .forEach(it -> values.put(it.path("name").asText(), it.path("value").asText()));
+        return values;
+    }
+
+    private static long revision(Replica cluster) {
+        return cluster.get(API + "/properties").json().path("revision").asLong();
+    }
+}

@@ -1,0 +1,116 @@
+package io.quarkiverse.raftconfig.rest;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.client.ConfigClient;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.schema.PropertyUses;
+import io.quarkiverse.raftconfig.state.ConfigTable;
+import io.quarkiverse.raftconfig.state.Transaction.Change;
+import io.quarkiverse.raftconfig.state.VisibleState;
+import io.quarkiverse.raftconfig.write.Drift;
+import io.quarkiverse.raftconfig.write.DriftSearch;
+import io.quarkiverse.raftconfig.write.RequiredTrials;
+import io.quarkiverse.raftconfig.write.Source;
+import io.quarkiverse.raftconfig.write.SourceMarks;
+import io.quarkiverse.raftconfig.write.Write;
+import io.quarkiverse.raftconfig.write.WriteRules;
+
+/**
+ * All that an import would write in one state, and what its response reports besides the changes.
+ *
+ * @param before the properties that the file was compared with
+ * @param confirmed as in {@link SourceMarks.Marked}
+ * @param drift that the import keeps or overwrites. If it must do neither, the write finds it, and is rejected
+ */
+record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges found, List<Change> confirmed,
+        @Nullable String comment, List<Drift> drift, List<String> missingSecrets) {
+
+    /** @param revision of {@code state} that the file is based on */
+    static ImportDraft of(PropertyFiles.Import file, VisibleState state, long revision, ConfigClient client,
+            PropertyUses uses) {
+        ImportOptions options = file.options();
+        WriteRules rules = client.rules();
+        // As in an export, so temporary values count as different only if the file changes what stays after them.
+        ConfigTable table = state.lastingAt(revision);
+        FileSecrets secrets = new FileSecrets(table, rules.names());
+        Source source = options.source();
+        SourceMarks marks = source == null ? null : new SourceMarks(source, state.asOf(revision), rules.names());
+
+        List<Drift> drift = new ArrayList<>();
+        FileChanges possible = FileChanges.of(file, table, rules, untried(file, state, rules), differences -> {
+            if (marks != null && options.keepsDrift()) {
+                drift.addAll(new DriftSearch(marks).overwrittenBy(differences));
+            }
+            return drift.stream().map(Drift::name).collect(Collectors.toSet());
+        });
+        FileChanges found = options.skipsRefused() ? possible.withoutHalves(client, uses) : possible;
+        found.requireValues(file, secrets);
+        List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), found.changes());
+        if (marks == null) {
+            return new ImportDraft(file, table, found, List.of(), file.request().comment(), drift, missing);
+        }
+        SourceMarks.Marked marked = marks.mark(found.changes(), sameValues(file, secrets, rules), drift,
+                file.request().comment());
+        boolean overwrites = !options.keepsDrift() && options.guards().source() == null;
+        return new ImportDraft(file, table, found, marked.confirmed(), marked.comment(),
+                overwrites ? new DriftSearch(marks).overwrittenBy(found.changes()) : drift, missing);
+    }
+
+    /** For a repeated import without the properties from before, so that the whole file counts as different. */
+    static ImportDraft ofWholeFile(PropertyFiles.Import file, ConfigTable empty, WriteRules rules) {
+        return new ImportDraft(file, empty, FileChanges.of(file, empty, rules, change -> null, differences -> Set.of()),
+                List.of(), null, List.of(), List.of());
+    }
+
+    /** A dry run ignores that a change needs a trial, unless it is to show what is left out. */
+    private static Function<Change, @Nullable String> untried(PropertyFiles.Import file, VisibleState state,
+            WriteRules rules) {
+        WriteRequest request = file.request();
+        Write empty = request.write(Write.Kind.IMPORT, request.transaction(null, List.of()));
+        RequiredTrials trials = new RequiredTrials(rules);
+        return change -> request.isDryRun() && !file.options().skipsRefused() ? null : trials.problem(change, empty, state);
+    }
+
+    /** The values of the file that the store has already, and that could be written again. */
+    private static List<Change> sameValues(PropertyFiles.Import file, FileSecrets secrets, WriteRules rules) {
+        return file.values().entrySet().stream().map(it -> new Change(it.getKey(), it.getValue(), Expectation.none()))
+                .filter(it -> file.options().covers(it.name()) && !secrets.isSecret(it.name())
+                        && secrets.now().get(it.name()).filter(stored -> stored.value().equals(it.value())).isPresent()
+                        && !file.request().caller().rights().needAdminFor(it.name()) && rules.problem(it) == null)
+                .toList();
+    }
+
+    Write write() {
+        WriteRequest request = file.request();
+        List<Change> all = Stream.concat(found.changes().stream(), confirmed.stream()).toList();
+        return request.write(Write.Kind.IMPORT, request.transaction(comment, all).expecting(before.revision()))
+                .guardedBy(file.options().guards());
+    }
+
+    ObjectNode addTo(ObjectNode view) {
+        if (file.options().skipsRefused() || !found.skipped().isEmpty()) {
+            ArrayNode skipped = view.putArray("skipped");
+            found.skipped().forEach(it -> skipped.addObject().put("name", it.name()).put("reason", it.message()));
+        }
+        if (file.options().source() != null) {
+            Views.addDrift(view, drift);
+            confirmed.stream().map(Change::name).forEach(view.putArray("confirmed")::add);
+        }
+        if (!missingSecrets.isEmpty()) {
+            missingSecrets.forEach(view.putArray("missingSecrets")::add);
+        }
+        return view;
+    }
+}
