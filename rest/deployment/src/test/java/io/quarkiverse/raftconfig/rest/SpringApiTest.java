@@ -1,5 +1,16 @@
 package io.quarkiverse.raftconfig.rest;
 
+import java.util.List;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.InetSocketAddress;
+import java.util.Base64;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import io.quarkiverse.raftconfig.Changes;
+import io.restassured.RestAssured;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -32,7 +43,7 @@ class SpringApiTest {
     ConfigStore store;
 
     private static QuarkusUnitTest application() {
-        return Logins.required(new QuarkusUnitTest().withEmptyApplication(), USERS)
+        return Logins.required(new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClass(Logins.class)), USERS)
                 .overrideRuntimeConfigKey("quarkus.raft-config.rights.prefixes.\"fees.\".read", "kims,bots")
                 .overrideRuntimeConfigKey("quarkus.raft-config.rights.prefixes.\"%prod.fees.\".read", "kims");
     }
@@ -114,6 +125,87 @@ class SpringApiTest {
                 .body("detail", equalTo("useDefaultLabel is unknown; expected no parameters"));
     }
 
+    @Test
+    void springGetsListsWholeAndWithoutGaps() {
+        // given lists with gaps, of which one has lost a secret
+        put("hosts[0]", "a", "hosts[2]", "c", "hosts[10]", "d", "users[0].password", "canary", "users[1].roles[3]", "r",
+                "%prod.hosts[2]", "x", "%eu.hosts[11]", "y", "%dev.hosts[0]", "z");
+        Map<String, String> plain = source("hosts[0]", "a", "hosts[1]", "c", "hosts[2]", "d", "users[0].roles[0]", "r");
+
+        // then single elements of a profile are sent with the rest of their list
+        by("ann", "orders/prod,eu", SPRING).body("propertySources.source",
+                contains(source("hosts[0]", "a", "hosts[1]", "x", "hosts[2]", "d", "hosts[3]", "y"),
+                        source("hosts[0]", "a", "hosts[1]", "x", "hosts[2]", "d"), plain));
+
+        // and a list with its first element replaces the others
+        by("ann", "orders/dev,eu", SPRING).body("propertySources.source",
+                contains(source("hosts[0]", "z", "hosts[1]", "y"), source("hosts[0]", "z"), plain));
+
+        // but Quarkus gets the indexes as they are
+        get("ann", "orders/prod").body("propertySources[0].source", equalTo(source("hosts[2]", "x")));
+    }
+
+    @Test
+    void severalLabelsAreSentTogether() {
+        put("fees.card", "1", "%prod.shared.a", "2", "shop.name", "x");
+        get("ann", "orders/prod/fees.,shared.,").body("label", equalTo("fees.,shared."))
+                .body("propertySources.source", contains(source("shared.a", "2"), source("fees.card", "1")));
+        get("ann", "orders/default/,").body("propertySources.source", contains(source()));
+        by("kim", "orders/prod/fees.,shared.", "*/*").statusCode(403);
+        by("ann", "orders/prod/fees.,%25prod.", "*/*").statusCode(400);
+    }
+
+    @Test
+    void theAddressOfAFileIsNoProfile() {
+        put("shop.name", "x");
+        for (String file : List.of("orders-prod.yml", "orders-prod.yaml", "orders-prod.properties", "orders-prod.json")) {
+            by("ann", "orders./" + file, "*/*").statusCode(404).body("detail", containsString("/export"));
+        }
+    }
+
+    @Test
+    void theStrictAddressesRejectALabelWithoutProperties() {
+        put("maintenance.open", "true", "%prod.fees.card", "2");
+        get("ann", "orders/prod/master");
+        for (String address : List.of("spring-strict", "spring-current")) {
+            for (String label : List.of("main", "master", "fees.,none.")) {
+                at(address, "ann", "orders/prod/" + label, SPRING).statusCode(404).body("detail", containsString("branch"));
+            }
+            // Spring asks without its profiles first.
+            at(address, "ann", "orders/default/fees.", SPRING).statusCode(200);
+            at(address, "ann", "orders/prod", SPRING).statusCode(200).body("propertySources.source",
+                    contains(source("fees.card", "2"), source("maintenance.open", "true")));
+        }
+    }
+
+    @Test
+    void aSmallResponseFromALargeStoreDoesNotWaitForLargeOnes() throws IOException {
+        // given a large store, and two clients that don't read all of it
+        put("fees.card", "1");
+        for (int i = 0; i < 20; i++) {
+            String prefix = "large" + i + ".p";
+            store.apply(Changes.put(IntStream.range(0, 10).boxed()
+                    .collect(Collectors.toMap(it -> prefix + it, it -> "x".repeat(60_000)))));
+        }
+        try (Socket first = stuckClient(); Socket second = stuckClient()) {
+            assertThat(List.of(first.getInputStream().read(), second.getInputStream().read())).containsOnly((int) 'H');
+
+            // then a third large response has to wait, but a small one does not
+            by("ann", "orders/default", SPRING).statusCode(429);
+            get("ann", "orders/default/fees.").body("propertySources.source", contains(source("fees.card", "1")));
+        }
+    }
+
+    private static Socket stuckClient() throws IOException {
+        Socket socket = new Socket();
+        socket.setReceiveBufferSize(1024);
+        socket.connect(new InetSocketAddress("localhost", RestAssured.port));
+        socket.getOutputStream().write(("GET /raft-config/v1/spring/orders/default HTTP/1.1\r\nHost: localhost\r\n"
+                + "Authorization: Basic " + Base64.getEncoder().encodeToString("ann:ann".getBytes(UTF_8)) + "\r\n\r\n")
+                .getBytes(UTF_8));
+        return socket;
+    }
+
     private void put(String... namesAndValues) {
         source(namesAndValues).forEach(store::put);
     }
@@ -131,7 +223,11 @@ class SpringApiTest {
     }
 
     private static ValidatableResponse by(String user, String path, String accept) {
+        return at("spring", user, path, accept);
+    }
+
+    private static ValidatableResponse at(String address, String user, String path, String accept) {
         return given().urlEncodingEnabled(false).auth().preemptive().basic(user, user).accept(accept)
-                .get("/raft-config/v1/spring/" + path).then();
+                .get("/raft-config/v1/" + address + "/" + path).then();
     }
 }

@@ -93,8 +93,10 @@ class OpenApiTest {
         answers.put("get /export", given().queryParam("format", "json").get(API + "/export"));
         answers.put("post /import", json("{\"a.e\": \"1\"}").header("If-Match", "*").post(API + "/import"));
         answers.put("delete /properties/{name}", given().delete(API + "/properties/a.b"));
-        answers.put("get /spring/{application}/{profiles}", given().get(API + "/spring/orders/prod"));
-        answers.put("get /spring/{application}/{profiles}/{label}", given().get(API + "/spring/orders/default/a."));
+        for (String address : List.of("/spring", "/spring-strict", "/spring-current")) {
+            answers.put("get " + address + "/{application}/{profiles}", given().get(API + address + "/orders/prod"));
+            answers.put("get " + address + "/{application}/{profiles}/{label}", given().get(API + address + "/orders/default/a."));
+        }
         answers.put("get /status", given().get(API + "/status"));
         answers.put("get /nodes/{id}/status", given().get(API + "/nodes/" + self + "/status"));
         answers.put("get /caller", given().get(API + "/caller"));

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest;
 
+import io.quarkiverse.raftconfig.rest.spring.SpringReads.Address;
 import jakarta.annotation.security.PermitAll;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.DELETE;
@@ -257,7 +258,42 @@ public class ApiResource {
     @Access(right = Right.READ)
     public Uni<Response> springBelow(String application, String profiles, String label, UriInfo uri, HttpHeaders headers,
             RoutingContext context) {
-        return responder.respond(new Call(uri, headers, context), call -> spring.read(call, application, profiles, label));
+        return responder.respond(new Call(uri, headers, context),
+                call -> spring.read(call, Address.LENIENT, application, profiles, label));
+    }
+
+    @GET
+    @Path("spring-strict/{application}/{profiles}")
+    @Access(right = Right.READ)
+    public Uni<Response> strict(String application, String profiles, UriInfo uri, HttpHeaders headers,
+            RoutingContext context) {
+        return strictBelow(application, profiles, "", uri, headers, context);
+    }
+
+    @GET
+    @Path("spring-strict/{application}/{profiles}/{label}")
+    @Access(right = Right.READ)
+    public Uni<Response> strictBelow(String application, String profiles, String label, UriInfo uri, HttpHeaders headers,
+            RoutingContext context) {
+        return responder.respond(new Call(uri, headers, context),
+                call -> spring.read(call, Address.STRICT, application, profiles, label));
+    }
+
+    @GET
+    @Path("spring-current/{application}/{profiles}")
+    @Access(right = Right.READ)
+    public Uni<Response> current(String application, String profiles, UriInfo uri, HttpHeaders headers,
+            RoutingContext context) {
+        return currentBelow(application, profiles, "", uri, headers, context);
+    }
+
+    @GET
+    @Path("spring-current/{application}/{profiles}/{label}")
+    @Access(right = Right.READ)
+    public Uni<Response> currentBelow(String application, String profiles, String label, UriInfo uri, HttpHeaders headers,
+            RoutingContext context) {
+        return responder.respond(new Call(uri, headers, context),
+                call -> spring.read(call, Address.CURRENT, application, profiles, label));
     }
 
     @GET

@@ -83,8 +83,10 @@ class ApiIT {
         is(200, client.ask().get("/properties/it.a"));
         is(304, client.ask().header("If-None-Match", created.header("ETag")).get("/properties/it.a"));
         is(200, client.ask().queryParam("prefix", "it.").get("/properties"));
-        for (String path : List.of("/spring/shop/prod", "/spring/shop/prod/it.")) {
-            assertThat(is(200, client.ask().get(path)).jsonPath().getString("name")).isEqualTo("shop");
+        for (String address : List.of("/spring", "/spring-strict", "/spring-current")) {
+            for (String path : List.of("/shop/prod", "/shop/prod/it.")) {
+                assertThat(is(200, client.ask().get(address + path)).jsonPath().getString("name")).isEqualTo("shop");
+            }
         }
         is(200, client.ask().contentType("application/merge-patch+json").body(Map.of("it.a", "2", "it.b", "2"))
                 .patch("/properties"));

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
+import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -30,12 +31,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 /** Applications without this extension, with the code and the settings of {@code docs/other-applications.md}. */
 @EnabledIfSystemProperty(named = "cluster.spring-boot", matches = ".+", disabledReason = "builds other applications: run it with -Pother-applications")
-@ClusterTest
+@ExtendWith(RelayedReplicas.class)
 class OtherApplicationsIT {
     private static final Path PAGE = Path.of("..", "..", "docs", "other-applications.md");
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String SPRING = "/raft-config/v1/spring";
+    private static final String SPRING = "/raft-config/v1/spring-strict";
 
     private final List<Replica> applications = new ArrayList<>();
     private final List<Process> scripts = new ArrayList<>();
@@ -95,6 +96,75 @@ class OtherApplicationsIT {
     }
 
     @Test
+    void springBootStartsWithListsThatHaveGapsAndWithSeveralLabels(Cluster cluster) throws IOException {
+        // given a list without its second element, and properties below two prefixes
+        write(cluster, Map.of("orders.tags[0]", "a", "orders.tags[2]", "c", "orders.tags[3]", "d", "orders.fees.card", "1"));
+
+        // when Spring Boot starts with both as labels, then it has both
+        Replica spring = startSpring(cluster,
+                Map.of("spring.cloud.config.label", "orders.tags,orders.fees.", "spring.cloud.config.send-all-labels", "true"));
+        awaitRead(spring,
+                JSON.valueToTree(Map.of("texts", Map.of(), "fees", Map.of("card", 1), "tags", List.of("a", "c", "d"))));
+
+        // when its profile has one element, then it starts with the whole list
+        spring.stop();
+        write(cluster, Map.of("%prod.orders.tags[2]", "x"));
+        spring.start();
+        awaitRead(spring,
+                JSON.valueToTree(Map.of("texts", Map.of(), "fees", Map.of("card", 1), "tags", List.of("a", "x", "d"))));
+    }
+
+    @Test
+    void springBootDoesNotStartWithABranchAsItsLabel(Cluster cluster) throws IOException {
+        write(cluster, Map.of("orders.texts.state", "first"));
+
+        Replica spring = startSpring(cluster, Map.of("spring.cloud.config.label", "main"));
+
+        Awaitility.await().atMost(SOON).until(() -> !spring.isAlive());
+        assertThat(spring.logTail(100)).contains("None of labels [main] found");
+    }
+
+    @Test
+    void springBootGetsTheCurrentValuesThoughTheFirstReplicaIsCutOffOrFrozen(Cluster cluster, Network network)
+            throws IOException {
+        // given a first replica that is cut off, and has an old value
+        Replica first = cluster.replicas().get(0);
+        write(cluster, Map.of("orders.texts.state", "old"));
+        network.isolate(first, cluster.allBut(first));
+        writeThroughSecond(cluster, "current");
+        assertThat(first.get("/raft-config/v1/spring/orders/prod").body()).contains("\"old\"");
+
+        // when Spring Boot starts, then the first value that it has is the current one, and it gets the next
+        Replica spring = startSpring(cluster);
+        assertThat(firstState(spring)).isEqualTo("current");
+        writeThroughSecond(cluster, "next");
+        awaitState(spring, "next");
+
+        // when the replica is frozen, then the same holds, long before Spring's own timeout
+        spring.stop();
+        first.pause();
+        try {
+            spring.start();
+            assertThat(firstState(spring)).isEqualTo("next");
+            writeThroughSecond(cluster, "last");
+            awaitState(spring, "last");
+        } finally {
+            first.resume();
+        }
+    }
+
+    /** The other replicas may have to elect a leader first. */
+    private static void writeThroughSecond(Cluster cluster, String state) {
+        Awaitility.await().atMost(SOON).until(() -> cluster.replicas().get(1).put("orders.texts.state", state).isSuccess());
+    }
+
+    /** The value that it has started with, before any refresh. */
+    private static String firstState(Replica spring) {
+        return Awaitility.await().atMost(SOON).ignoreException(UncheckedIOException.class)
+                .until(() -> spring.get("/at-start").body(), it -> !it.isEmpty());
+    }
+
+    @Test
     void nodeJsGetsChangesWhileAReplicaIsDown(Cluster cluster) throws IOException {
         followsChanges(cluster, "js", "setInterval(() => process.stdout.write(JSON.stringify(config) + '\\n'), 100);\n",
                 "node", "--input-type=module", "--eval");
@@ -129,10 +199,17 @@ class OtherApplicationsIT {
         assertThat(source.substring(source.indexOf("@Component"))).isEqualToIgnoringWhitespace(code(cluster, "java"));
     }
 
-    /** With the settings of the page. */
-    private Replica startSpring(Cluster cluster) {
-        return start("spring", "cluster.spring-boot", Map.of("spring.profiles.active", "prod", "spring.cloud.config.uri",
-                cluster.replicas().stream().map(it -> it.uri() + SPRING).collect(Collectors.joining(","))));
+    private Replica startSpring(Cluster cluster) throws IOException {
+        return startSpring(cluster, Map.of());
+    }
+
+    /** With the settings of the page as its {@code application.properties}. */
+    private Replica startSpring(Cluster cluster, Map<String, String> others) throws IOException {
+        Path directory = Files.createDirectories(ThreeReplicas.directory(OtherApplicationsIT.class).resolve("spring"));
+        Files.writeString(directory.resolve("application.properties"), code(cluster, "properties"));
+        Map<String, String> settings = new HashMap<>(others);
+        settings.put("spring.profiles.active", "prod");
+        return start("spring", "cluster.spring-boot", settings);
     }
 
     private Replica startQuarkus(Replica replica) {
@@ -206,7 +283,7 @@ class OtherApplicationsIT {
         return ThreeReplicas.directory(OtherApplicationsIT.class).resolve(name + ".log");
     }
 
-    /** The only block of the page in this language, with the addresses of the replicas. */
+    /** The first block of the page in this language, with the addresses of the replicas. */
     private static String code(Cluster cluster, String language) throws IOException {
         String text = Files.readString(PAGE);
         int begin = text.indexOf("```" + language + "\n") + language.length() + 4;

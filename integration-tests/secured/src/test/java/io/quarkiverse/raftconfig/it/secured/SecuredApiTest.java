@@ -58,6 +58,10 @@ class SecuredApiTest {
             GET /watch                        -                                                  401 403 200 403 200 200
             GET /spring/{application}/{profiles}  -                                              401 403 200 403 200 200
             GET /spring/{application}/{profiles}/{label}  -                                      401 403 200 200 200 200
+            GET /spring-strict/{application}/{profiles}  -                                       401 403 200 403 200 200
+            GET /spring-strict/{application}/{profiles}/{label}  -                               401 403 200 200 200 200
+            GET /spring-current/{application}/{profiles}  -                                      401 403 200 403 200 200
+            GET /spring-current/{application}/{profiles}/{label}  -                              401 403 200 200 200 200
             GET /status                       -                                                  401 403 200 200 200 200
             GET /schema                       -                                                  401 403 200 200 200 200
             GET /caller                       -                                                  401 200 200 200 200 200

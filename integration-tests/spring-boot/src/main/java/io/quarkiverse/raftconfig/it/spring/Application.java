@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.it.spring;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -14,7 +15,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import tools.jackson.databind.json.JsonMapper;
 
-/** Shows what it has read, as JSON at any path. */
+/** Shows what it has read, as JSON. The path {@code /at-start} has one value as it was before any refresh. */
 @SpringBootApplication
 public class Application {
     public static void main(String[] arguments) {
@@ -30,6 +31,12 @@ public class Application {
                     Map.of("texts", orders.getTexts(), "fees", orders.getFees(), "tags", orders.getTags()));
             exchange.sendResponseHeaders(200, json.length);
             exchange.getResponseBody().write(json);
+            exchange.close();
+        });
+        byte[] atStart = String.valueOf(orders.getTexts().get("state")).getBytes(StandardCharsets.UTF_8);
+        server.createContext("/at-start", exchange -> {
+            exchange.sendResponseHeaders(200, atStart.length);
+            exchange.getResponseBody().write(atStart);
             exchange.close();
         });
         server.start();

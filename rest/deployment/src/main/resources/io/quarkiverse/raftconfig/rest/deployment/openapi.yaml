@@ -1002,24 +1002,18 @@ paths:
 
 
         With the `Accept` of Spring Boot, `application/vnd.spring-cloud.config-server.v2+json`, the keys of maps are as Spring reads them:
-        `fees[a.b]` for `fees."a.b"`. With `application/json`, names are as they are stored, and `$$` and `\$` have the backslashes that
-        Quarkus removes again.
+        `fees[a.b]` for `fees."a.b"`. Each source has its lists whole, and numbered from 0. With `application/json`, names are as they are
+        stored, and `$$` and `\$` have the backslashes that Quarkus removes again. The files of Spring's server, such as
+        `orders-prod.yml`, are not found.
       parameters:
         - $ref: '#/components/parameters/RaftConfigApplication'
         - $ref: '#/components/parameters/RaftConfigProfiles'
       responses:
-        '200':
-          description: The properties for these profiles.
-          headers:
-            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
-            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
-            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
-          content:
-            application/json: {schema: {$ref: '#/components/schemas/RaftConfigPropertySources'}}
-            application/vnd.spring-cloud.config-server.v2+json: {schema: {$ref: '#/components/schemas/RaftConfigPropertySources'}}
+        '200': {$ref: '#/components/responses/RaftConfigForSpring'}
         '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
         '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
@@ -1041,15 +1035,7 @@ paths:
         - $ref: '#/components/parameters/RaftConfigProfiles'
         - $ref: '#/components/parameters/RaftConfigLabel'
       responses:
-        '200':
-          description: The properties for these profiles.
-          headers:
-            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
-            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
-            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
-          content:
-            application/json: {schema: {$ref: '#/components/schemas/RaftConfigPropertySources'}}
-            application/vnd.spring-cloud.config-server.v2+json: {schema: {$ref: '#/components/schemas/RaftConfigPropertySources'}}
+        '200': {$ref: '#/components/responses/RaftConfigForSpring'}
         '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
         '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
@@ -1060,6 +1046,106 @@ paths:
       x-codeSamples:
         - lang: Shell
           source: curl "$API/spring/orders/prod/orders."
+
+  /spring-strict/{application}/{profiles}:
+    get:
+      tags: ["Raft Config: other applications"]
+      operationId: raftConfigSpringStrict
+      summary: Read properties as a client of Spring, and fail if there are none
+      description: >-
+        As `/spring`, but the response is 404 if the store is empty.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigApplication'
+        - $ref: '#/components/parameters/RaftConfigProfiles'
+      responses:
+        '200': {$ref: '#/components/responses/RaftConfigForSpring'}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl "$API/spring-strict/orders/prod"
+
+  /spring-strict/{application}/{profiles}/{label}:
+    get:
+      tags: ["Raft Config: other applications"]
+      operationId: raftConfigSpringStrictBelow
+      summary: Read properties with a prefix as a client of Spring, and fail if there are none
+      description: >-
+        As `/spring`, but the response is 404 if a label, such as `main`, has no properties in any profile. Each label must end where a
+        segment of the names does.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigApplication'
+        - $ref: '#/components/parameters/RaftConfigProfiles'
+        - $ref: '#/components/parameters/RaftConfigLabel'
+      responses:
+        '200': {$ref: '#/components/responses/RaftConfigForSpring'}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl "$API/spring-strict/orders/prod/orders."
+
+  /spring-current/{application}/{profiles}:
+    get:
+      tags: ["Raft Config: other applications"]
+      operationId: raftConfigSpringCurrent
+      summary: Read only current properties as a client of Spring
+      description: >-
+        As `/spring-strict`, but the response is 503 unless a majority confirms within 2 seconds that the values are current.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigApplication'
+        - $ref: '#/components/parameters/RaftConfigProfiles'
+      responses:
+        '200': {$ref: '#/components/responses/RaftConfigForSpring'}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl "$API/spring-current/orders/prod"
+
+  /spring-current/{application}/{profiles}/{label}:
+    get:
+      tags: ["Raft Config: other applications"]
+      operationId: raftConfigSpringCurrentBelow
+      summary: Read only current properties with a prefix as a client of Spring
+      description: >-
+        As `/spring-strict`, but the response is 503 unless a majority confirms within 2 seconds that the values are current. Then the
+        client asks its next address.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigApplication'
+        - $ref: '#/components/parameters/RaftConfigProfiles'
+        - $ref: '#/components/parameters/RaftConfigLabel'
+      responses:
+        '200': {$ref: '#/components/responses/RaftConfigForSpring'}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl "$API/spring-current/orders/prod/orders."
 
   /status:
     get:
@@ -1647,7 +1733,7 @@ components:
       name: label
       in: path
       required: true
-      description: Only names that begin with this, after their profile. `(_)` stands for a slash.
+      description: Only names that begin with this, after their profile. Commas separate up to 20 prefixes. `(_)` stands for a slash.
       schema: {type: string, maxLength: 255}
     RaftConfigPrefix: {name: prefix, in: query, description: Only names that begin with this., schema: {type: string, maxLength: 255}}
     RaftConfigLimit:
@@ -1805,6 +1891,15 @@ components:
         Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
       content:
         application/json: {schema: {$ref: '#/components/schemas/RaftConfigProposed'}}
+    RaftConfigForSpring:
+      description: The properties for these profiles.
+      headers:
+        Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+        Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+        Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+      content:
+        application/json: {schema: {$ref: '#/components/schemas/RaftConfigPropertySources'}}
+        application/vnd.spring-cloud.config-server.v2+json: {schema: {$ref: '#/components/schemas/RaftConfigPropertySources'}}
     RaftConfigNotModified:
       description: The client has the current version.
       headers:

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest.spring;
 
+import java.util.List;
+import java.util.SortedMap;
 import java.util.regex.Pattern;
 
 import io.quarkiverse.raftconfig.name.Name;
@@ -37,6 +39,11 @@ enum Dialect {
         String value(String stored) {
             return stored.replace("${", "\\${");
         }
+
+        @Override
+        List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources) {
+            return WholeLists.of(sources);
+        }
     },
 
     QUARKUS {
@@ -51,6 +58,12 @@ enum Dialect {
             boolean changes = stored.contains("${") || stored.contains("$$") || stored.contains("\\$");
             return changes ? stored.replace("$", "\\$") : stored;
         }
+
+        /** Quarkus accepts gaps, and merges elements by their indexes, also with those of the application's own files. */
+        @Override
+        List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources) {
+            return sources;
+        }
     };
 
     /** Spring keeps other characters only in brackets. */
@@ -61,4 +74,7 @@ enum Dialect {
 
     /** The store accepts no expressions, but a restored backup may have some: no client may replace them. */
     abstract String value(String stored);
+
+    /** The same sources, the weakest first, with lists that the client can read. */
+    abstract List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources);
 }

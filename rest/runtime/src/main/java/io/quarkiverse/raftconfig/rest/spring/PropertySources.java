@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest.spring;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,9 +21,9 @@ import io.quarkiverse.raftconfig.state.ConfigTable;
  *
  * @param application has no meaning here, but clients expect it in the response
  * @param profiles the last one is the strongest
- * @param prefix of names without their profile
+ * @param labels prefixes of names without their profile; one empty label for all names
  */
-record PropertySources(String application, List<String> profiles, String prefix) {
+record PropertySources(String application, List<String> profiles, List<String> labels) {
 
     /** Clients without a profile name this one. */
     private static final String NO_PROFILE = "default";
@@ -30,46 +32,63 @@ record PropertySources(String application, List<String> profiles, String prefix)
     /** Spring recognizes the source of a profile by a hyphen and the profile at the end. */
     private static final String NAME = "raft-config";
 
-    /** @param profiles separated by commas */
-    static PropertySources of(String application, String profiles, String prefix) {
-        return new PropertySources(application,
-                Stream.of(profiles.split(",")).map(String::strip).filter(it -> !it.isEmpty()).distinct().toList(), prefix);
+    /** Profiles and labels are separated by commas. */
+    static PropertySources of(String application, String profiles, String label) {
+        List<String> labels = split(label);
+        return new PropertySources(application, split(profiles), labels.isEmpty() ? List.of(label) : labels);
+    }
+
+    private static List<String> split(String list) {
+        return Stream.of(list.split(",")).map(String::strip).filter(it -> !it.isEmpty()).distinct().toList();
     }
 
     /** The prefixes of all properties that the response can have, as they are stored. */
     List<String> prefixes() {
-        List<String> prefixes = new ArrayList<>(List.of(prefix));
-        ownProfiles().forEach(it -> prefixes.add(stored(it) + prefix));
-        return prefixes;
+        return layers().stream().flatMap(profile -> labels.stream().map(label -> stored(profile) + label)).toList();
     }
 
-    private List<String> ownProfiles() {
-        return profiles.stream().filter(it -> !it.equals(NO_PROFILE) && PROFILE.matcher(it).matches()).toList();
+    /** The profile of each source, the weakest first. It is empty for the names without one. */
+    private List<String> layers() {
+        return Stream.concat(Stream.of(""),
+                profiles.stream().filter(it -> !it.equals(NO_PROFILE) && PROFILE.matcher(it).matches())).toList();
     }
 
     private static String stored(String profile) {
-        return Name.withProfile(profile, "");
+        return profile.isEmpty() ? "" : Name.withProfile(profile, "");
+    }
+
+    /**
+     * The labels below which {@code table} has nothing. All profiles count, because Spring first asks without its own. A label
+     * must end where a segment does, or {@code maintenance.open} would make {@code main} a label.
+     */
+    List<String> unknownLabels(ConfigTable table) {
+        return labels.stream().filter(label -> Stream.of(label, "%").flatMap(it -> table.below(it).properties().keySet().stream())
+                .noneMatch(name -> Name.isBelow(label, Name.of(name).withoutProfile()))).toList();
     }
 
     /** @param table only what the client may see */
     ObjectNode view(ConfigTable table, Dialect dialect) {
         ObjectNode view = Json.object().put("name", application);
         profiles.forEach(view.putArray("profiles")::add);
-        view.put("label", prefix.isEmpty() ? null : prefix).put("version", String.valueOf(table.revision())).putNull("state");
-        ArrayNode sources = view.putArray("propertySources");
-        List<String> strongestFirst = new ArrayList<>(ownProfiles());
-        Collections.reverse(strongestFirst);
-        strongestFirst.forEach(it -> add(sources, NAME + "-" + it, stored(it), table, dialect));
-        add(sources, NAME, "", table, dialect);
+        String label = String.join(",", labels);
+        view.put("label", label.isEmpty() ? null : label).put("version", String.valueOf(table.revision())).putNull("state");
+        ArrayNode list = view.putArray("propertySources");
+        List<String> layers = layers();
+        List<SortedMap<String, String>> sources = dialect.lists(layers.stream().map(it -> values(stored(it), table)).toList());
+        for (int i = layers.size() - 1; i >= 0; i--) {
+            ObjectNode source = list.addObject().put("name", i == 0 ? NAME : NAME + "-" + layers.get(i)).putObject("source");
+            sources.get(i).forEach((name, value) -> source.put(dialect.name(name), dialect.value(value)));
+        }
         return view;
     }
 
-    private void add(ArrayNode sources, String name, String profile, ConfigTable table, Dialect dialect) {
-        ObjectNode source = sources.addObject().put("name", name).putObject("source");
-        table.below(profile + prefix).properties().forEach((stored, property) -> {
+    private SortedMap<String, String> values(String profile, ConfigTable table) {
+        SortedMap<String, String> values = new TreeMap<>();
+        labels.forEach(label -> table.below(profile + label).properties().forEach((stored, property) -> {
             if (!profile.isEmpty() || Name.of(stored).profile() == null) {
-                source.put(dialect.name(stored.substring(profile.length())), dialect.value(property.value()));
+                values.put(stored.substring(profile.length()), property.value());
             }
-        });
+        }));
+        return values;
     }
 }

@@ -1,5 +1,11 @@
 package io.quarkiverse.raftconfig.rest.spring;
 
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import io.quarkiverse.raftconfig.name.PropertyName;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.NavigableMap;
@@ -33,7 +39,21 @@ public final class SpringReads {
     private static final MediaType SPRING = new MediaType("application", "vnd.spring-cloud.config-server.v2+json");
     /** What Spring sends in place of a slash in a label. */
     private static final String SLASH = "(_)";
-    private static final ReadOptions CURRENT = ReadOptions.LINEARIZABLE.withTimeout(Duration.ofSeconds(2));
+    private static final ReadOptions CONFIRMED = ReadOptions.LINEARIZABLE.withTimeout(Duration.ofSeconds(2));
+    /** Spring's own server also has files, at <code>{label}/{application}-{profile}.yml</code>. */
+    private static final Pattern FILE = Pattern.compile(".*\\.(ya?ml|properties|json)");
+    /** Each label is searched for each profile. */
+    private static final int LABELS_MAX = 20;
+
+    /** Clients can't send parameters, so each way to answer has an address. */
+    public enum Address {
+        /** Answers whenever this node has any values. */
+        LENIENT,
+        /** Fails if a label has no properties. */
+        STRICT,
+        /** Also fails unless a majority confirms that the values are current. */
+        CURRENT
+    }
 
     private final Responses responses;
     private final ConfigClient client;
@@ -47,38 +67,54 @@ public final class SpringReads {
         this.shadows = shadows;
     }
 
-    public Uni<ResponseBuilder> read(Call call, String application, String profiles, String label) {
+    public Uni<ResponseBuilder> read(Call call, Address address, String application, String profiles, String label) {
+        if (label.isEmpty() && FILE.matcher(profiles).matches()) {
+            throw Problem.notFound("This API has no files at this path. GET /export returns one, and has the parameter prefix");
+        }
         PropertySources sources = PropertySources.of(application, profiles, label.replace(SLASH, "/"));
+        if (sources.labels().size() > LABELS_MAX) {
+            throw Problem.invalid("label", "must have at most " + LABELS_MAX + " prefixes");
+        }
         sources.prefixes().forEach(Caller.of(call)::requireReadBelow);
         MediaType type = MediaTypes.accepted(call.headers(), MediaTypes.JSON, SPRING);
-        if (label.startsWith("%")) {
+        if (sources.labels().stream().anyMatch(it -> it.startsWith("%"))) {
             call.checks().addViolation("label", "must be the beginning of a name without its profile");
         }
         call.throwIfInvalid();
         Dialect dialect = type.equals(SPRING) ? Dialect.SPRING : Dialect.QUARKUS;
-        return newest().flatMap(state -> state.sizeBytes() > Views.PAGE_BYTES
-                ? responses.large(call.context(), () -> response(sources, state, dialect, type))
-                : Uni.createFrom().item(() -> response(sources, state, dialect, type)));
+        Uni<VisibleState> read = address == Address.CURRENT ? client.read(CONFIRMED) : newest();
+        return read.emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(state -> {
+            List<String> unknown = address == Address.LENIENT ? List.of() : sources.unknownLabels(state.table());
+            if (!unknown.isEmpty()) {
+                throw Problem.notFound("There are no properties below \"" + PropertyName.shortened(unknown, it -> it)
+                        + "\". A label is the beginning of names, such as orders., and not a branch");
+            }
+            ConfigTable shown = shown(state.table(), sources.prefixes());
+            Supplier<ResponseBuilder> response = () -> Response.ok(Json.bytes(sources.view(shown, dialect)), type);
+            long size = shown.properties().values().stream().mapToLong(it -> it.name().length() + it.value().length()).sum();
+            return size > Views.PAGE_BYTES ? responses.large(call.context(), response) : Uni.createFrom().item(response);
+        });
     }
 
     /** Without a leader, the last known values: other applications can start then too, as the replicas can. */
     private Uni<VisibleState> newest() {
-        return client.read(CURRENT).onFailure(NoLeader.class)
+        return client.read(CONFIRMED).onFailure(NoLeader.class)
                 .recoverWithUni(failure -> client.state().revision() == 0 ? Uni.createFrom().failure(failure)
                         : Uni.createFrom().item(client.state()));
     }
 
-    private ResponseBuilder response(PropertySources sources, VisibleState state, Dialect dialect, MediaType type) {
-        return Response.ok(Json.bytes(sources.view(shown(state), dialect)), type);
-    }
-
     /** Without secrets, and with one form of each list: clients that get both may choose the former one. */
-    private ConfigTable shown(VisibleState state) {
-        NavigableMap<String, Property> shown = new TreeMap<>(state.table().properties());
+    private ConfigTable shown(ConfigTable table, List<String> prefixes) {
+        NavigableMap<String, Property> shown = new TreeMap<>();
+        for (String prefix : prefixes) {
+            shown.putAll(table.below(prefix).properties());
+            // The prefix may be within a map that was written as one value later.
+            Name.of(prefix).beginnings().forEach(name -> table.get(name).ifPresent(it -> shown.put(name, it)));
+        }
         shadows.inFormerForm(shown).forEach(shown::remove);
         Set<String> lists = new HashSet<>();
         shown.keySet().forEach(name -> lists.addAll(Name.of(name).listsAround()));
         shown.values().removeIf(it -> lists.contains(it.name()) || names.isProtected(it.name()) || Views.isSecret(it, names));
-        return new ConfigTable(state.revision(), shown);
+        return new ConfigTable(table.revision(), shown);
     }
 }
