@@ -41,7 +41,7 @@ public final class DriftSearch {
     }
 
     static void check(Write write, Basis basis) {
-        Source source = write.guards().source();
+        ImportSource source = write.guards().source();
         List<Drift> drift = source == null ? List.of()
                 : new DriftSearch(new SourceMarks(source, basis.visible(), basis.encryption().names()))
                         .overwrittenBy(write.transaction().changes());

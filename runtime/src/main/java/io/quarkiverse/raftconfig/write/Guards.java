@@ -9,6 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param rejectsUnused whether the application must use each name that gets a new value
  * @param source what others have changed since its last import must stay; null to overwrite it
  */
-public record Guards(long removalsMax, boolean rejectsUnused, @Nullable Source source) {
+public record Guards(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source) {
     public static final Guards NONE = new Guards(Long.MAX_VALUE, false, null);
 }

@@ -19,9 +19,9 @@ import io.quarkiverse.raftconfig.state.InternalNames;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.state.VisibleState;
 
-/** Finds the marks of a {@link Source} in one state, and decides which ones its next import leaves. */
+/** Finds the marks of a {@link ImportSource} in one state, and decides which ones its next import leaves. */
 public final class SourceMarks {
-    final Source source;
+    final ImportSource source;
     final VisibleState state;
     final NameRules names;
     /** Without temporary values, as an import sees it. */
@@ -29,7 +29,7 @@ public final class SourceMarks {
     /** The newest import that the history or a property shows; null if there is none. */
     final @Nullable LastImport last;
 
-    /** @param count as in {@link Source#comment} */
+    /** @param count as in {@link ImportSource#comment} */
     record LastImport(long revision, int count) {
     }
 
@@ -41,7 +41,7 @@ public final class SourceMarks {
     public record Marked(String comment, List<Change> confirmed) {
     }
 
-    public SourceMarks(Source source, VisibleState state, NameRules names) {
+    public SourceMarks(ImportSource source, VisibleState state, NameRules names) {
         this.source = source;
         this.state = state;
         this.names = names;

@@ -95,7 +95,8 @@ class OpenApiTest {
         answers.put("delete /properties/{name}", given().delete(API + "/properties/a.b"));
         for (String address : List.of("/spring", "/spring-strict", "/spring-current")) {
             answers.put("get " + address + "/{application}/{profiles}", given().get(API + address + "/orders/prod"));
-            answers.put("get " + address + "/{application}/{profiles}/{label}", given().get(API + address + "/orders/default/a."));
+            answers.put("get " + address + "/{application}/{profiles}/{label}",
+                    given().get(API + address + "/orders/default/a."));
         }
         answers.put("get /status", given().get(API + "/status"));
         answers.put("get /nodes/{id}/status", given().get(API + "/nodes/" + self + "/status"));

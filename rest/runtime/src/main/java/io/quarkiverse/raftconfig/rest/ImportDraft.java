@@ -21,8 +21,8 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.state.VisibleState;
 import io.quarkiverse.raftconfig.write.Drift;
 import io.quarkiverse.raftconfig.write.DriftSearch;
+import io.quarkiverse.raftconfig.write.ImportSource;
 import io.quarkiverse.raftconfig.write.RequiredTrials;
-import io.quarkiverse.raftconfig.write.Source;
 import io.quarkiverse.raftconfig.write.SourceMarks;
 import io.quarkiverse.raftconfig.write.Write;
 import io.quarkiverse.raftconfig.write.WriteRules;
@@ -45,7 +45,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         // As in an export, so temporary values count as different only if the file changes what stays after them.
         ConfigTable table = state.lastingAt(revision);
         FileSecrets secrets = new FileSecrets(table, rules.names());
-        Source source = options.source();
+        ImportSource source = options.source();
         SourceMarks marks = source == null ? null : new SourceMarks(source, state.asOf(revision), rules.names());
 
         List<Drift> drift = new ArrayList<>();

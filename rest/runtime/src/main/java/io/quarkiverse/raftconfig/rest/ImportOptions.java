@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.write.Guards;
-import io.quarkiverse.raftconfig.write.Source;
+import io.quarkiverse.raftconfig.write.ImportSource;
 
 /**
  * The parameters that only imports have.
@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.write.Source;
  * @param keepsDrift whether to leave out what others have changed since the last import from the source
  */
 record ImportOptions(boolean replaces, boolean skipsRefused, String prefix, boolean keepsSecrets, boolean keepsLogLevels,
-        @Nullable Source source, boolean keepsDrift, Guards guards) {
+        @Nullable ImportSource source, boolean keepsDrift, Guards guards) {
 
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
     /** A URL with a user may have a token, which everybody could read in the history. */
@@ -35,7 +35,7 @@ record ImportOptions(boolean replaces, boolean skipsRefused, String prefix, bool
     static ImportOptions of(Call call, WriteRequest request) {
         String prefix = call.prefix();
         String drift = call.oneOf("drift", "reject", "keep", "overwrite");
-        Source source = source(call, request, prefix);
+        ImportSource source = source(call, request, prefix);
         if (source == null && drift != null) {
             call.checks().addViolation("drift", "must be sent together with source");
         }
@@ -46,7 +46,7 @@ record ImportOptions(boolean replaces, boolean skipsRefused, String prefix, bool
                 call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), guards);
     }
 
-    private static @Nullable Source source(Call call, WriteRequest request, String prefix) {
+    private static @Nullable ImportSource source(Call call, WriteRequest request, String prefix) {
         Checks checks = call.checks();
         String name = checks.matching(SOURCE, "source", call.get("source"),
                 "must be 1 to 200 printable ASCII characters without blanks, and no URL with a user or password");
@@ -65,7 +65,7 @@ record ImportOptions(boolean replaces, boolean skipsRefused, String prefix, bool
             // Otherwise the mark would pass for a reason.
             checks.addViolation("comment", "is required with trial=none and approval=none");
         }
-        return new Source(name, commit, prefix);
+        return new ImportSource(name, commit, prefix);
     }
 
     private static long removalsMax(Call call) {

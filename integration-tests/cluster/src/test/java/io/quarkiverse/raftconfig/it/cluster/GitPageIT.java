@@ -82,11 +82,13 @@ class GitPageIT {
         // when a branch is checked, then the report is that of the page, and nothing changes
         run("git checkout -q -b sale").success();
         commit("staging/shop.properties", "shop.banner=Sale\nshop.discount-percent=15\nshop.token=\n");
-        assertThat(run(block("Check a pull request", "shell", 0)).success()).isEqualTo(block("Check a pull request", "text", 0));
+        assertThat(run(block("Check a pull request", "shell", 0)).success())
+                .isEqualTo(block("Check a pull request", "text", 0));
         assertThat(values(STAGING)).isEqualTo(Map.of("shop.discount-percent", "10"));
 
         // when it is merged and applied, then the history has its commit
-        String commit = run("git checkout -q main && git merge -q --no-ff -m Merge sale && git rev-parse --short HEAD").success();
+        String commit = run("git checkout -q main && git merge -q --no-ff -m Merge sale && git rev-parse --short HEAD")
+                .success();
         assertThat(apply().success()).startsWith("Imported: 2 changes.");
         assertThat(values(STAGING)).isEqualTo(Map.of("shop.banner", "Sale", "shop.discount-percent", "15"));
         assertThat(STAGING.get(API + "/revisions/" + revision(STAGING)).json().path("comment").asText())
@@ -104,7 +106,8 @@ class GitPageIT {
         promote().success();
         String check = block("Find drift", "shell", 0);
         run(check).success();
-        PRODUCTION.ask(Cluster.START_TIMEOUT, "PUT", API + "/properties/shop.discount-percent?comment=The%20margin%20is%20negative",
+        PRODUCTION.ask(Cluster.START_TIMEOUT, "PUT",
+                API + "/properties/shop.discount-percent?comment=The%20margin%20is%20negative",
                 "0");
 
         // then the nightly check fails as on the page, whose cluster knows the names of its callers

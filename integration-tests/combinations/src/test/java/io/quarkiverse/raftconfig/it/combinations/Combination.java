@@ -1,9 +1,9 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
-import java.util.Map;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
-import io.quarkiverse.raftconfig.it.combinations.Combination.Pipeline;
 import static io.quarkiverse.raftconfig.it.combinations.Combination.Api.HTTP;
 import static io.quarkiverse.raftconfig.it.combinations.Combination.Name.SECRET;
 import static io.quarkiverse.raftconfig.it.combinations.Combination.Operation.IMPORT;
@@ -29,6 +28,7 @@ import io.quarkiverse.raftconfig.it.combinations.Combination.Attempts;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Name;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Operation;
+import io.quarkiverse.raftconfig.it.combinations.Combination.Pipeline;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Through;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Timing;

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
-import io.quarkiverse.raftconfig.it.combinations.Combination.Pipeline;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -18,6 +17,7 @@ import io.quarkiverse.raftconfig.it.combinations.Combination.Api;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Attempts;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Name;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Operation;
+import io.quarkiverse.raftconfig.it.combinations.Combination.Pipeline;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Timing;
 import io.quarkiverse.raftconfig.runtime.WiredNode;

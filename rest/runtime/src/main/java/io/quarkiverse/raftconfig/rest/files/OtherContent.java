@@ -1,11 +1,11 @@
 package io.quarkiverse.raftconfig.rest.files;
 
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -80,6 +80,7 @@ public final class OtherContent {
             return replaces;
         }
         // The second is a text such as "404: Not Found".
-        return ERROR_FIELDS.containsAll(names) || (names.size() == 1 && names.stream().allMatch(ERROR_STATUS.asMatchPredicate()));
+        return ERROR_FIELDS.containsAll(names)
+                || (names.size() == 1 && names.stream().allMatch(ERROR_STATUS.asMatchPredicate()));
     }
 }

@@ -1,10 +1,8 @@
 package io.quarkiverse.raftconfig.rest.spring;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -62,8 +60,10 @@ record PropertySources(String application, List<String> profiles, List<String> l
      * must end where a segment does, or {@code maintenance.open} would make {@code main} a label.
      */
     List<String> unknownLabels(ConfigTable table) {
-        return labels.stream().filter(label -> Stream.of(label, "%").flatMap(it -> table.below(it).properties().keySet().stream())
-                .noneMatch(name -> Name.isBelow(label, Name.of(name).withoutProfile()))).toList();
+        return labels.stream()
+                .filter(label -> Stream.of(label, "%").flatMap(it -> table.below(it).properties().keySet().stream())
+                        .noneMatch(name -> Name.isBelow(label, Name.of(name).withoutProfile())))
+                .toList();
     }
 
     /** @param table only what the client may see */

@@ -1,5 +1,6 @@
 /**
- * What clients of Spring Cloud Config get. {@link PropertySources} builds the response, and {@link Dialect} writes names, values
+ * What clients of Spring Cloud Config get. {@link PropertySources} builds the response, and {@link Dialect} writes names,
+ * values
  * and lists as each client reads them.
  */
 @NullMarked

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.name.Name;
  * @param commit the version of the file, without blanks; null if unknown
  * @param prefix of the properties that the file is about; empty for all
  */
-public record Source(String name, @Nullable String commit, String prefix) {
+public record ImportSource(String name, @Nullable String commit, String prefix) {
 
     /** Approvals and exemptions put their own words in front. Stored comments have this form, so it must stay. */
     private static final Pattern MARK = Pattern.compile("(?:proposed by .*?: )?(?:without approval: )?(?:without a trial: )?"
