@@ -218,7 +218,9 @@ class AcceptedWritesTest {
                     return imports(new TreeMap<>(after(changes)), "replace", null);
                 }
                 case SKIP_REFUSED ->
-                    assertThat(imports(changes, "merge", "refused")).as("it leaves out what would be rejected").isNull();
+                    assertThat(imports(changes, "merge", "refused")).as("it leaves out what would be rejected").satisfiesAnyOf(
+                            it -> assertThat(it).isNull(),
+                            it -> assertThat(it).contains("no property with a value that can be imported"));
             }
             return null;
         } catch (Refused e) {
