@@ -723,6 +723,11 @@
                     </dependency>
                     <dependency>
                         <groupId>io.quarkus</groupId>
+                        <artifactId>quarkus-cache</artifactId>
+                        <version>${quarkus-for-tests.version}</version>
+                    </dependency>
+                    <dependency>
+                        <groupId>io.quarkus</groupId>
                         <artifactId>quarkus-smallrye-fault-tolerance</artifactId>
                         <version>${quarkus-for-tests.version}</version>
                     </dependency>

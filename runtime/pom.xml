@@ -79,6 +79,14 @@
             <optional>true</optional>
             <exclusions>
                 <exclusion>
+                    <groupId>io.smallrye</groupId>
+                    <artifactId>smallrye-fault-tolerance-context-propagation</artifactId>
+                </exclusion>
+                <exclusion>
+                    <groupId>io.smallrye</groupId>
+                    <artifactId>smallrye-fault-tolerance-mutiny</artifactId>
+                </exclusion>
+                <exclusion>
                     <groupId>io.quarkus</groupId>
                     <artifactId>*</artifactId>
                 </exclusion>

@@ -105,7 +105,8 @@ class ArchitectureTest {
         arrows.put(".platform",
                 List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("live"), MUTINY, "io.quarkus.cache",
                         SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
-                        "org.eclipse.microprofile.rest.client..", "io.quarkus.arc", "jakarta..", "io.quarkus.scheduler..",
+                        "org.eclipse.microprofile.rest.client..", "org.eclipse.microprofile.faulttolerance..", "io.quarkus.arc",
+                        "jakarta..", "io.quarkus.scheduler..",
                         "com.cronutils..",
                         "io.quarkus.smallrye.faulttolerance..", "io.smallrye.faulttolerance..", "io.quarkus.agroal..",
                         "io.agroal.."));

@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody else has done to a property that an import from a {@link ImportSource} would change.
+ * What somebody else has done to a property that an import from an {@link ImportSource} would change.
  *
  * @param author null if the kind is {@link Kind#UNKNOWN}
  */

@@ -23,7 +23,9 @@ import io.quarkiverse.raftconfig.state.VisibleState;
  */
 public final class DriftSearch {
     private final SourceMarks marks;
-    /** After the last import, or as soon after it as the history shows. The present before the first one. */
+    /**
+     * The properties after the last import, or the oldest in the history if these are later. The current ones before the first.
+     */
     private final ConfigTable base;
     /** How many properties of the last import {@link #base} lacks. */
     private final long lost;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param removalsMax how many properties it may remove
  * @param rejectsUnused whether the application must use each name that gets a new value
- * @param source what others have changed since its last import must stay; null to overwrite it
+ * @param source rejects the import if it overwrites changes that are not from this source; null allows that
  */
 public record Guards(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source) {
     public static final Guards NONE = new Guards(Long.MAX_VALUE, false, null);

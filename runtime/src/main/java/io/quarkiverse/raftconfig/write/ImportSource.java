@@ -22,8 +22,9 @@ import io.quarkiverse.raftconfig.name.Name;
 public record ImportSource(String name, @Nullable String commit, String prefix) {
 
     /** Approvals and exemptions put their own words in front. Stored comments have this form, so it must stay. */
-    private static final Pattern MARK = Pattern.compile("(?:proposed by .*?: )?(?:without approval: )?(?:without a trial: )?"
-            + "imported from (\\S+)(?: at \\S+)? \\((\\d{1,9}) propert(?:y|ies)\\)");
+    private static final Pattern MARK = Pattern
+            .compile("(?:proposed by (?:(?!: ).)*: )?(?:without approval: )?(?:without a trial: )?"
+                    + "imported from (\\S+)(?: at \\S+)? \\((\\d{1,9}) propert(?:y|ies)\\)(?:$|: )");
 
     /** @param count how many properties the source has after the import */
     String comment(int count, @Nullable String why) {

@@ -207,7 +207,7 @@ final class Rules {
         }
     }
 
-    /** An import from a {@link ImportSource} writes some values again, only to mark them. */
+    /** An import from an {@link ImportSource} writes some values again, only to mark them. */
     private Stream<Change> withoutSameValues(Write write, Basis basis) {
         return write.transaction().changes().stream().filter(it -> allowed.names().isSecret(it.name())
                 || basis.visible().get(it.name()).filter(stored -> stored.value().equals(it.value())).isEmpty());

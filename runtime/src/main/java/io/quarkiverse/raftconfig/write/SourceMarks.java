@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.state.InternalNames;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.state.VisibleState;
 
-/** Finds the marks of a {@link ImportSource} in one state, and decides which ones its next import leaves. */
+/** Finds the marks of an {@link ImportSource} in one state, and decides which ones its next import leaves. */
 public final class SourceMarks {
     final ImportSource source;
     final VisibleState state;

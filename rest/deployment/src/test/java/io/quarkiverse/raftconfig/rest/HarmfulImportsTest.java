@@ -84,13 +84,15 @@ class HarmfulImportsTest {
     @ParameterizedTest
     @ValueSource(strings = { "<html>\n<body>502 Bad Gateway</body>\nserver: nginx\n</html>", "no healthy upstream",
             "Error: timeout", "{\"error\": {\"code\": 403, \"message\": \"Denied\"}}",
+            "{\"errors\": [\"permission denied\"]}", "{\"detail\": \"Not Found\"}", "RBAC: access denied",
+            "{\"code\": \"NotFound\", \"message\": \"x\", \"request_id\": \"1\"}",
             "Forbidden", "404: Not Found", "{\"message\": \"Forbidden\"}", "{\"error\": \"invalid_token\"}",
             "{\"timestamp\": 1, \"status\": 500, \"error\": \"Internal Server Error\", \"path\": \"/\"}",
             "{\"details\": \"Error id 1\", \"stack\": \"\"}", "{\"revision\": 3, \"properties\": [{\"name\": \"a\"}]}",
             "version https://git-lfs.github.com/spec/v1\noid sha256:4d7a\nsize 12345\n",
             "a.b: 1\n<<<<<<< HEAD\nshop.name: A\n=======\nshop.name: B\n>>>>>>> other\n",
             "{\"a\": \"ENC[AES256_GCM,data:x]\", \"sops\": {\"mac\": \"ENC[x]\", \"version\": \"3.9.0\"}}" })
-    void whatIsNoConfigurationIsRejected(String text) {
+    void whatIsNotConfigurationIsRejected(String text) {
         for (String format : FORMATS) {
             file(format, text).post(IMPORT + "?mode=replace&skip=refused").then().statusCode(400);
         }
@@ -102,6 +104,9 @@ class HarmfulImportsTest {
         file("yaml", "title: Shop\nstatus: open\ntype: a").post(IMPORT).then().statusCode(200);
         file("json", "{\"message\": \"Hello\"}").post(IMPORT).then().statusCode(200);
         file("properties", "error.code=500\nerror.message=Sorry\nshop.town=Ulm").post(IMPORT).then().statusCode(200);
+        file("properties", "error.code=503\nerror.message=Back soon").post(IMPORT).then().statusCode(200);
+        file("yaml", "title: Shop\ncode: 450\nshop.town: Ulm").post(IMPORT).then().statusCode(200);
+        file("properties", "orders.key={cipher}abc").post(IMPORT).then().statusCode(200);
         file("properties", "shop.name Saucers").post(IMPORT).then().statusCode(200);
         assertThat(values(store)).containsKeys("title", "status", "type", "message").containsEntry("shop.name", "Saucers");
     }
@@ -159,7 +164,8 @@ class HarmfulImportsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', value = { "properties | shop.token=", "yaml | shop: {token: ''}",
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = { "properties | shop.token=", "properties | shop.token=\"\"",
+            "properties | shop.token=********", "yaml | shop: {token: ''}",
             "json | {\"shop.token\": \" \"}" })
     void anEmptySecretKeepsTheStoredOne(String format, String text) {
         file(format, text).post(IMPORT).then().statusCode(200).body("changes", empty());
@@ -167,14 +173,17 @@ class HarmfulImportsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "ENC[AES256_GCM,data:abc=,type:str]", "{cipher}abc", "ENC(abc)", "$ANSIBLE_VAULT;1.1;abc" })
+    @ValueSource(strings = { "ENC[AES256_GCM,data:abc=,type:str]", "{cipher}abc", "ENC(abc)", "\"ENC[abc]\"",
+            "$ANSIBLE_VAULT;1.1;abc" })
     void whatAnotherToolHasEncryptedOverwritesNothing(String value) {
         Map<String, String> files = Map.of("properties", "shop.name=Cups\nshop.token=%s", "yaml",
                 "shop: {name: Cups, token: '%s'}", "json", "{\"shop.name\": \"Cups\", \"shop.token\": \"%s\"}");
         files.forEach((format, text) -> {
-            file(format, text.formatted(value)).post(IMPORT).then().statusCode(422)
+            file(format, text.formatted(format.equals("json") ? value.replace("\"", "\\\"") : value)).post(IMPORT).then()
+                    .statusCode(422)
                     .body("detail", containsString("Decrypt the file")).body(not(containsString("abc")));
-            file(format, text.formatted(value)).post(IMPORT + "?skip=refused").then().statusCode(200)
+            file(format, text.formatted(format.equals("json") ? value.replace("\"", "\\\"") : value))
+                    .post(IMPORT + "?skip=refused").then().statusCode(200)
                     .body("skipped.name", contains("shop.token"));
         });
         assertThat(values(store)).isEqualTo(STORED);
@@ -198,7 +207,8 @@ class HarmfulImportsTest {
 
     @Test
     void otherConditionsOfSpringAreRejected() {
-        for (String condition : List.of("on-profile: '!prod'", "on-profile: a & b", "on-cloud-platform: kubernetes")) {
+        for (String condition : List.of("on-profile: '!prod'", "on-profile: a & b", "on-profile: default",
+                "on-cloud-platform: kubernetes")) {
             file("yaml", "db: prod\n---\ndb: mine\nspring.config.activate." + condition).post(IMPORT + "?skip=refused").then()
                     .statusCode(400).body("detail", containsString("list of profiles"));
         }

@@ -133,16 +133,32 @@ class SpringApiTest {
         Map<String, String> plain = source("hosts[0]", "a", "hosts[1]", "c", "hosts[2]", "d", "users[0].roles[0]", "r");
 
         // then single elements of a profile are sent with the rest of their list
-        by("ann", "orders/prod,eu", SPRING).body("propertySources.source",
+        at("spring-strict", "ann", "orders/prod,eu", SPRING).body("propertySources.source",
                 contains(source("hosts[0]", "a", "hosts[1]", "x", "hosts[2]", "d", "hosts[3]", "y"),
                         source("hosts[0]", "a", "hosts[1]", "x", "hosts[2]", "d"), plain));
 
         // and a list with its first element replaces the others
-        by("ann", "orders/dev,eu", SPRING).body("propertySources.source",
+        at("spring-strict", "ann", "orders/dev,eu", SPRING).body("propertySources.source",
                 contains(source("hosts[0]", "z", "hosts[1]", "y"), source("hosts[0]", "z"), plain));
 
         // but Quarkus gets the indexes as they are
         get("ann", "orders/prod").body("propertySources[0].source", equalTo(source("hosts[2]", "x")));
+    }
+
+    @Test
+    void theReleasedAddressKeepsTheKeysOfAMapWithNumbers() {
+        put("pages[404]", "missing", "pages[500]", "broken", "tags[0]", "a", "tags[2]", "c");
+
+        by("ann", "orders/default", SPRING).body("propertySources[0].source",
+                equalTo(source("pages[404]", "missing", "pages[500]", "broken", "tags[0]", "a", "tags[1]", "c")));
+    }
+
+    @Test
+    void oneElementOfAProfileIsSentWithTheRestOfAListWithCommas() {
+        put("hosts", "a,b,c", "%prod.hosts[1]", "x");
+
+        by("ann", "orders/prod", SPRING).body("propertySources[0].source",
+                equalTo(source("hosts[0]", "a", "hosts[1]", "x", "hosts[2]", "c")));
     }
 
     @Test

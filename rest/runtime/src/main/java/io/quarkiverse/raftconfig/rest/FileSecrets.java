@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,7 +26,10 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
  */
 record FileSecrets(ConfigTable now, NameRules names) {
     static final String ENCRYPTED = "is encrypted by another tool, so the application could not use it. Decrypt the file first. "
-            + "To store this very text, use PUT";
+            + "To store the text unchanged, use PUT";
+
+    /** Nothing, asterisks, or these in quotes, which a {@code .properties} file takes for a part of the value. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\s*([\"']?)(\\*{3,})?\\1\\s*");
 
     boolean isSecret(String name) {
         return names.isSecret(name) || Views.isSecret(now.properties().get(name), names);
@@ -34,7 +38,8 @@ record FileSecrets(ConfigTable now, NameRules names) {
     /** The same values, but an empty secret, such as {@code shop.token=}, has none. */
     SortedMap<String, @Nullable String> withoutPlaceholders(SortedMap<String, @Nullable String> values) {
         SortedMap<String, @Nullable String> real = new TreeMap<>();
-        values.forEach((name, value) -> real.put(name, value != null && value.isBlank() && isSecret(name) ? null : value));
+        values.forEach((name, value) -> real.put(name,
+                value != null && PLACEHOLDER.matcher(value).matches() && isSecret(name) ? null : value));
         return real;
     }
 
@@ -58,10 +63,11 @@ record FileSecrets(ConfigTable now, NameRules names) {
 
     /**
      * Whether it is a value of SOPS, eyaml, Spring Cloud Config, Ansible Vault or Jasypt. Other applications may decrypt those
-     * of Jasypt themselves, but they never get secrets.
+     * of Spring and Jasypt themselves, but they never get secrets.
      */
     boolean isEncrypted(String name, String value) {
-        return Stream.of("ENC[", "{cipher}", "'{cipher}", "$ANSIBLE_VAULT;").anyMatch(value::startsWith)
-                || (value.startsWith("ENC(") && isSecret(name));
+        String text = value.replaceFirst("^[\"']", "");
+        return Stream.of("ENC[", "$ANSIBLE_VAULT;").anyMatch(text::startsWith)
+                || (isSecret(name) && Stream.of("ENC(", "{cipher}").anyMatch(text::startsWith));
     }
 }

@@ -49,9 +49,9 @@ record ImportOptions(boolean replaces, boolean skipsRefused, String prefix, bool
     private static @Nullable ImportSource source(Call call, WriteRequest request, String prefix) {
         Checks checks = call.checks();
         String name = checks.matching(SOURCE, "source", call.get("source"),
-                "must be 1 to 200 printable ASCII characters without blanks, and no URL with a user or password");
+                "must be 1 to 200 printable ASCII characters without spaces, and must not be a URL with a user or password");
         String commit = checks.matching(COMMIT, "commit", call.get("commit"),
-                "must be 1 to 100 printable ASCII characters without blanks");
+                "must be 1 to 100 printable ASCII characters without spaces");
         if (name == null) {
             if (commit != null) {
                 checks.addViolation("commit", "must be sent together with source");

@@ -4,8 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 import jakarta.ws.rs.core.Response;
 
@@ -14,6 +16,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 
@@ -25,6 +28,8 @@ final class ImportText {
     /** GitHub accepts comments of 65,536 characters. */
     private static final int LENGTH_MAX = 60_000;
     private static final int VALUE_LENGTH_MAX = 200;
+
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private final List<String> lines = new ArrayList<>();
 
@@ -62,7 +67,7 @@ final class ImportText {
     private static String summary(JsonNode body, int count) {
         String changes = count == 0 ? "no changes" : count == 1 ? "1 change" : count + " changes";
         if (body.has("violations")) {
-            boolean canSkip = body.path("detail").asText().contains("add skip=refused");
+            boolean canSkip = body.path("detail").asText().endsWith(Problem.SKIP_HINT);
             return "Nothing was imported." + (canSkip ? " To import the other properties, add skip=refused." : "");
         } else if (body.has("title")) {
             return body.path("title").asText() + ". " + body.path("detail").asText() + ".";
@@ -85,7 +90,8 @@ final class ImportText {
         String what = switch (change.path("type").asText()) {
             case "NEW" -> "+ " + name + ": " + value;
             case "REMOVE" -> "- " + name + ": " + old;
-            default -> "~ " + name + ": " + old + " -> " + value;
+            default -> "~ " + name + ": " + old + " -> " + value
+                    + (!isMasked && old.equals(value) && value.endsWith("...") ? " differs after this" : "");
         };
         List<String> notes = new ArrayList<>();
         if (change.has("inactiveProfile")) {
@@ -138,9 +144,11 @@ final class ImportText {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < lines.size(); i++) {
             if (text.length() > LENGTH_MAX) {
-                return text + "and " + (lines.size() - i) + " more lines. The response in JSON has all.\n";
+                return text + "and " + (lines.size() - i) + " more lines. Request JSON for the full report.\n";
             }
-            text.append(lines.get(i).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?")).append('\n');
+            text.append(INVISIBLE.matcher(lines.get(i))
+                    .replaceAll(it -> String.format(Locale.ROOT, "<U+%04X>", it.group().codePointAt(0)))
+                    .replace("##[", "## [")).append('\n');
         }
         return text.toString();
     }

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
+import io.quarkiverse.raftconfig.node.Cluster;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -73,7 +75,7 @@ class GitPageIT {
         // Each test has sources of its own.
         Files.writeString(repository.resolve("import.sh"),
                 block("Set up", "sh", 0).replace("acme/config/", repository.getFileName() + "/"));
-        run("mkdir staging production && git init -q . && git checkout -q -b main").success();
+        run("git init -q . && git checkout -q -b main").success();
         assertThat(run(block("Set up", "shell", 0)).success()).contains("Imported: no changes", "= shop.discount-percent");
     }
 
@@ -117,7 +119,7 @@ class GitPageIT {
         // and the next merge does not take the fix back
         commit("production/shop.properties", "shop.discount-percent=10\nshop.gift-wrap=true\n");
         String apply = "sh import.sh \"$PRODUCTION\" production/shop.properties";
-        run(apply).failure();
+        assertThat(run(apply).failure()).contains("Changed by others");
         run(apply + " drift=keep").success();
         assertThat(values(PRODUCTION)).isEqualTo(Map.of("shop.discount-percent", "0", "shop.gift-wrap", "true"));
 
@@ -179,21 +181,32 @@ class GitPageIT {
     void theStepsOfTheWorkflowFailAndCommentOnARejectedFile() throws Exception {
         List<String> steps = Pattern.compile("(?m)^ {8}run: (.+)$").matcher(block("A workflow for GitHub Actions", "yaml", 0))
                 .results().map(it -> it.group(1)).toList();
-        String job = "set -o pipefail; API=$STAGING FILE=staging/shop.properties DRY_RUN=true NUMBER=7; gh() { cat; }; ";
+        String job = "set -o pipefail; API=$STAGING FILE=staging/shop.properties PARAMETERS=dryRun=true NUMBER=7; gh() { cat; }; ";
         commit("staging/shop.properties", "shop.discount-percent=many\n");
 
         run("bash", job + steps.get(0)).failure();
 
         assertThat(run("bash", job + steps.get(1)).success()).startsWith("staging/shop.properties\n~~~diff\n")
                 .contains("! shop.discount-percent ").endsWith("\n~~~\n");
+
+        // and the nightly run fails until the cluster has the file
+        commit("staging/shop.properties", "shop.discount-percent=11\n");
+        run("bash", job + steps.get(0)).success();
+        run("bash", steps.get(2)).failure();
+        apply().success();
+        run("bash", job + steps.get(0) + " && " + steps.get(2)).success();
     }
 
     private Run apply() throws Exception {
         return run(block("Apply", "shell", 0));
     }
 
+    /** Returns the check, after which the file is committed and applied. */
     private Run promote() throws Exception {
-        return run(block("Promote from staging to production", "shell", 0));
+        Run check = run(block("Promote from staging to production", "shell", 0));
+        assertThat(values(PRODUCTION)).isEmpty();
+        run("git add production && git commit -q -m Promote && sh import.sh \"$PRODUCTION\" production/shop.properties").success();
+        return check;
     }
 
     private void commit(String file, String text) throws Exception {

@@ -879,9 +879,9 @@ paths:
       description: >-
         Writes the differences as one revision, or nothing. YAML and `.properties` files are read as Quarkus reads them. A list in the
         file replaces the whole list. Secrets that are missing from the file, or have no value or an empty one there, are kept. A
-        file is rejected if it is no configuration, such as an error response, or if it has no value that can be imported, unless it
+        file is rejected if it is not configuration, such as an error response, or if it has no value that can be imported, unless it
         is `{}`. The encoding is that of the byte order mark, else that of `Content-Type`, else UTF-8. If `Accept` has only
-        `text/plain`, the response is a text for people, also after an error.
+        `text/plain`, the response is plain text, also if the file is rejected.
       parameters:
         - name: mode
           in: query
@@ -903,8 +903,7 @@ paths:
         - name: source
           in: query
           description: >-
-            Where the file comes from, such as a repository and a path: the same for all of its versions, without blanks. The comment in
-            the history begins with it, and has at most 600 more characters. See `drift`.
+            Where the file comes from, such as a repository and a path: the same for all of its versions, without blanks. The history shows it before the `comment`, which is then limited to 600 characters. See `drift`.
           schema: {type: string, maxLength: 200}
         - name: commit
           in: query

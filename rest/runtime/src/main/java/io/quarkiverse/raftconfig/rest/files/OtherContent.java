@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
- * Recognizes files that are no configuration, although they can be read as one: nearly every text is a valid
+ * Recognizes files that are not configuration, although they can be read as one: nearly every text is a valid
  * {@code .properties} file, and every JSON object has names and values. Most come from a download that has failed.
  */
 public final class OtherContent {
@@ -23,9 +23,11 @@ public final class OtherContent {
     /** A name with a dot or an escape, or one with a separator after it. */
     private static final Pattern PROPERTY = Pattern.compile("(?m)^[ \t\f]*+(?![#!])[^\\s=:.\\\\]*+(\\.\\S|\\\\|[ \t]*+[=:])");
     private static final Pattern ERROR_STATUS = Pattern.compile("[45]\\d\\d");
-    /** Of errors without a status, such as those of OAuth and Quarkus. */
-    private static final Set<String> ERROR_FIELDS = Set.of("error", "error_description", "error_uri", "message", "details",
-            "stack", "documentation_url");
+    /** The first segments of the names in the errors of common servers. */
+    private static final Set<String> ERROR_FIELDS = Set.of("error", "errors", "error_description", "error_uri", "message",
+            "detail", "details", "stack", "documentation_url", "code", "status", "statuscode", "title", "type", "instance",
+            "path", "timestamp", "request_id", "requestid", "reason");
+    private static final String WAY_OUT = ". If it is configuration, send it as a .properties file with name=value";
     private static final String CHECK_DOWNLOAD = ". Check the command that has made the file, and use curl with --fail";
 
     private OtherContent() {
@@ -52,9 +54,9 @@ public final class OtherContent {
     public static void rejectValues(Map<String, @Nullable String> values, String text, FileFormat format, boolean replaces) {
         if (values.values().stream().allMatch(it -> it == null)) {
             return;
-        } else if (isError(values, replaces)) {
-            throw Problem.invalid("body", "is an error response, not configuration" + CHECK_DOWNLOAD);
-        } else if (format == FileFormat.PROPERTIES && !PROPERTY.matcher(text).find()) {
+        } else if (!(format == FileFormat.PROPERTIES && text.contains("=")) && isError(values, replaces)) {
+            throw Problem.invalid("body", "is an error response, not configuration" + CHECK_DOWNLOAD + WAY_OUT);
+        } else if (format == FileFormat.PROPERTIES && replaces && !PROPERTY.matcher(text).find()) {
             throw Problem.invalid("body", "is text without a line such as name=value" + CHECK_DOWNLOAD);
         } else if (values.containsKey("sops.mac") || values.containsKey("sops_mac")) {
             throw Problem.invalid("body", "is encrypted with SOPS. Decrypt it first");
@@ -68,19 +70,20 @@ public final class OtherContent {
         return values.containsKey(name + "[0].name") || "".equals(values.get(name));
     }
 
+    /** A replace is rejected on suspicion, because it would remove everything else. A merge needs clearer signs. */
     private static boolean isError(Map<String, @Nullable String> values, boolean replaces) {
         Set<String> names = values.keySet().stream().map(it -> it.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+        boolean hasOnlyItsFields = names.stream().allMatch(it -> ERROR_FIELDS.contains(it.split("[.\\[]", -1)[0]));
         // Some APIs have the same fields within one object.
         String within = names.stream().allMatch(it -> it.startsWith("error.")) ? "error." : "";
-        if (Stream.of("status", "statusCode", "code").map(it -> values.get(within + it))
-                .anyMatch(it -> it != null && ERROR_STATUS.matcher(it).matches())) {
-            return Stream.of("title", "detail", "error", "message").anyMatch(it -> names.contains(within + it));
-        } else if (names.equals(Set.of("message"))) {
-            // It may be a property, but it is not worth all others.
-            return replaces;
+        boolean hasStatus = Stream.of("status", "statusCode", "code").map(it -> values.get(within + it))
+                .anyMatch(it -> it != null && ERROR_STATUS.matcher(it).matches());
+        long texts = Stream.of("title", "detail", "error", "message").filter(it -> names.contains(within + it)).count();
+        if (!replaces) {
+            return hasStatus && texts >= (hasOnlyItsFields ? 1 : 2);
         }
-        // The second is a text such as "404: Not Found".
-        return ERROR_FIELDS.containsAll(names)
-                || (names.size() == 1 && names.stream().allMatch(ERROR_STATUS.asMatchPredicate()));
+        // The last is one line such as "404: Not Found" or "fatal: no such path".
+        return hasOnlyItsFields || (hasStatus && texts > 0) || (names.size() == 1 && values.entrySet().stream()
+                .allMatch(it -> !it.getKey().contains(".") && String.valueOf(it.getValue()).contains(" ")));
     }
 }

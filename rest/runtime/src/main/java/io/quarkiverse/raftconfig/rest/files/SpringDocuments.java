@@ -51,7 +51,8 @@ final class SpringDocuments {
     }
 
     private static String profile(String name, String text) {
-        if (!PROFILE.matcher(text).matches()) {
+        // For Spring, "default" means that no profile is active.
+        if (!PROFILE.matcher(text).matches() || text.equals("default")) {
             throw unsupported(name);
         }
         return text;

@@ -27,6 +27,8 @@ import io.quarkiverse.raftconfig.write.RejectedWrite;
 
 /** An error response (RFC 9457). It never has the value of a property. */
 public final class Problem extends RuntimeException {
+    public static final String SKIP_HINT = "To import the other properties, add skip=refused to the request";
+
     static final String MEDIA_TYPE = "application/problem+json";
 
     private static final long serialVersionUID = 1L;
@@ -61,7 +63,7 @@ public final class Problem extends RuntimeException {
     public static Problem notImported(boolean invalidNames, List<Violation> violations) {
         Problem problem = invalidNames ? invalid(violations) : refused(violations);
         problem.body.put("detail", problem.body.get("detail").textValue()
-                + ". Nothing was imported. To import the other properties, add skip=refused to the request");
+                + ". Nothing was imported. " + SKIP_HINT);
         return problem;
     }
 

@@ -41,8 +41,8 @@ enum Dialect {
         }
 
         @Override
-        List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources) {
-            return WholeLists.of(sources);
+        List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources, boolean keepsKeys) {
+            return WholeLists.of(sources, keepsKeys);
         }
     },
 
@@ -61,7 +61,7 @@ enum Dialect {
 
         /** Quarkus accepts gaps, and merges elements by their indexes, also with those of the application's own files. */
         @Override
-        List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources) {
+        List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources, boolean keepsKeys) {
             return sources;
         }
     };
@@ -76,5 +76,5 @@ enum Dialect {
     abstract String value(String stored);
 
     /** The same sources, the weakest first, with lists that the client can read. */
-    abstract List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources);
+    abstract List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources, boolean keepsKeys);
 }

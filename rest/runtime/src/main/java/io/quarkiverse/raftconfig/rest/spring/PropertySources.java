@@ -66,15 +66,19 @@ record PropertySources(String application, List<String> profiles, List<String> l
                 .toList();
     }
 
-    /** @param table only what the client may see */
-    ObjectNode view(ConfigTable table, Dialect dialect) {
+    /**
+     * @param table only what the client may see
+     * @param keepsKeys as in {@link WholeLists#of}
+     */
+    ObjectNode view(ConfigTable table, Dialect dialect, boolean keepsKeys) {
         ObjectNode view = Json.object().put("name", application);
         profiles.forEach(view.putArray("profiles")::add);
         String label = String.join(",", labels);
         view.put("label", label.isEmpty() ? null : label).put("version", String.valueOf(table.revision())).putNull("state");
         ArrayNode list = view.putArray("propertySources");
         List<String> layers = layers();
-        List<SortedMap<String, String>> sources = dialect.lists(layers.stream().map(it -> values(stored(it), table)).toList());
+        List<SortedMap<String, String>> sources = dialect.lists(layers.stream().map(it -> values(stored(it), table)).toList(),
+                keepsKeys);
         for (int i = layers.size() - 1; i >= 0; i--) {
             ObjectNode source = list.addObject().put("name", i == 0 ? NAME : NAME + "-" + layers.get(i)).putObject("source");
             sources.get(i).forEach((name, value) -> source.put(dialect.name(name), dialect.value(value)));

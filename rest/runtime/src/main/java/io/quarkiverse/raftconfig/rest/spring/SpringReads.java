@@ -69,7 +69,7 @@ public final class SpringReads {
 
     public Uni<ResponseBuilder> read(Call call, Address address, String application, String profiles, String label) {
         if (label.isEmpty() && FILE.matcher(profiles).matches()) {
-            throw Problem.notFound("This API has no files at this path. GET /export returns one, and has the parameter prefix");
+            throw Problem.notFound("This API has no files at this path. To get a file, use GET /export?prefix=...");
         }
         PropertySources sources = PropertySources.of(application, profiles, label.replace(SLASH, "/"));
         if (sources.labels().size() > LABELS_MAX) {
@@ -90,7 +90,8 @@ public final class SpringReads {
                         + "\". A label is the beginning of names, such as orders., and not a branch");
             }
             ConfigTable shown = shown(state.table(), sources.prefixes());
-            Supplier<ResponseBuilder> response = () -> Response.ok(Json.bytes(sources.view(shown, dialect)), type);
+            Supplier<ResponseBuilder> response = () -> Response
+                    .ok(Json.bytes(sources.view(shown, dialect, address == Address.LENIENT)), type);
             long size = shown.properties().values().stream().mapToLong(it -> it.name().length() + it.value().length()).sum();
             return size > Views.PAGE_BYTES ? responses.large(call.context(), response) : Uni.createFrom().item(response);
         });

@@ -6,11 +6,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.Name.Segment;
@@ -32,8 +34,13 @@ final class WholeLists {
     private WholeLists() {
     }
 
-    /** @param sources the weakest first, with names without a profile */
-    static List<SortedMap<String, String>> of(List<SortedMap<String, String>> sources) {
+    /**
+     * @param sources the weakest first, with names without a profile
+     * @param keepsKeys whether numbers without a 0 among them stay as they are: they may be the keys of a map, such as
+     *        {@code pages[404]}, which the released address has always sent so
+     */
+    static List<SortedMap<String, String>> of(List<SortedMap<String, String>> sources, boolean keepsKeys) {
+        Map<String, String> weaker = new HashMap<>();
         List<SortedMap<String, String>> whole = new ArrayList<>();
         SortedMap<String, String> elements = new TreeMap<>();
         for (SortedMap<String, String> source : sources) {
@@ -48,6 +55,13 @@ final class WholeLists {
                     }
                 }
             });
+            // A weaker source may have the list as one value with commas.
+            withElements.stream().filter(it -> weaker.containsKey(it) && !replaced.contains(it)).forEach(list -> {
+                String[] parts = Objects.requireNonNull(weaker.remove(list)).split(",", -1);
+                IntStream.range(0, parts.length).forEach(i -> elements.put(list + "[" + i + "]", parts[i].strip()));
+            });
+            weaker.keySet().removeAll(withElements);
+            weaker.putAll(source);
             elements.keySet().removeIf(name -> withElements.contains(name)
                     || Name.of(name).listsAround().stream().anyMatch(replaced::contains));
             SortedMap<String, String> its = new TreeMap<>(source);
@@ -61,20 +75,21 @@ final class WholeLists {
                     elements.put(name, value);
                 }
             });
-            whole.add(withoutGaps(its));
+            whole.add(withoutGaps(its, keepsKeys));
         }
         return whole;
     }
 
-    private static SortedMap<String, String> withoutGaps(SortedMap<String, String> source) {
+    private static SortedMap<String, String> withoutGaps(SortedMap<String, String> source, boolean keepsKeys) {
         Map<String, SortedSet<Segment>> lists = new HashMap<>();
         source.keySet().forEach(name -> Name.of(name).indexes()
                 .forEach(index -> lists.computeIfAbsent(index.before(), list -> new TreeSet<>(BY_NUMBER)).add(index)));
-        Map<String, Integer> positions = new HashMap<>();
+        Map<String, String> positions = new HashMap<>();
         for (SortedSet<Segment> list : lists.values()) {
+            boolean isKept = keepsKeys && !list.first().text().equals("0");
             int position = 0;
             for (Segment index : list) {
-                positions.put(index.upToHere(), position++);
+                positions.put(index.upToHere(), isKept ? index.text() : String.valueOf(position++));
             }
         }
         SortedMap<String, String> numbered = new TreeMap<>();
