@@ -33,6 +33,7 @@ import io.quarkus.arc.processor.DotNames;
 import io.quarkus.arc.runtime.ConfigStaticInitValues;
 import io.quarkus.deployment.Capabilities;
 import io.quarkus.deployment.Capability;
+import io.quarkus.deployment.IsProduction;
 import io.quarkus.deployment.IsTest;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
@@ -43,6 +44,7 @@ import io.quarkus.deployment.annotations.Produce;
 import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.DevServicesAdditionalConfigBuildItem;
 import io.quarkus.deployment.builditem.FeatureBuildItem;
+import io.quarkus.deployment.builditem.RawCommandLineArgumentsBuildItem;
 import io.quarkus.deployment.builditem.RemovedResourceBuildItem;
 import io.quarkus.deployment.builditem.RunTimeConfigBuilderBuildItem;
 import io.quarkus.deployment.builditem.ServiceStartBuildItem;
@@ -96,6 +98,12 @@ public final class RaftConfigProcessor {
     @Record(ExecutionTime.STATIC_INIT)
     void stop(RaftConfigRecorder recorder, ShutdownContextBuildItem shutdown) {
         recorder.stopWithTheApplication(shutdown);
+    }
+
+    @BuildStep(onlyIf = IsProduction.class)
+    @Record(ExecutionTime.STATIC_INIT)
+    void tool(RaftConfigRecorder recorder, RawCommandLineArgumentsBuildItem commandLine) {
+        recorder.offerTool(commandLine);
     }
 
     @BuildStep

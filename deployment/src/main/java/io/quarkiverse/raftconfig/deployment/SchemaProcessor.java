@@ -34,7 +34,7 @@ public final class SchemaProcessor {
     private static final String PLATFORM = "quarkus.";
 
     @BuildStep
-    void schema(ValidationPhaseBuildItem beans, List<ConfigMappingBuildItem> mappings,
+    SchemaBuildItem schema(ValidationPhaseBuildItem beans, List<ConfigMappingBuildItem> mappings,
             List<ConfigPropertiesBuildItem> classes, CombinedIndexBuildItem index, List<SettingBuildItem> settings,
             RaftConfigBuildTimeConfig config, Capabilities capabilities,
             BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
@@ -79,5 +79,6 @@ public final class SchemaProcessor {
         resources.produce(new GeneratedResourceBuildItem(SchemaText.RESOURCE,
                 SchemaText.write(roots, declarations).getBytes(StandardCharsets.UTF_8)));
         images.produce(new NativeImageResourceBuildItem(SchemaText.RESOURCE));
+        return new SchemaBuildItem(roots, declarations);
     }
 }

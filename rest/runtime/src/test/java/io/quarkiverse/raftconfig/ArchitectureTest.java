@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -99,7 +100,7 @@ class ArchitectureTest {
                 List.of(ROOT, ours("name"), ours("source"), ours("state"), ours("generation"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, VALIDATION,
                         "io.smallrye.common.net..", "org.pcollections..", "io.smallrye.common.expression..",
-                        "io.quarkus.arc.impl.."));
+                        "io.quarkus.arc.impl..", "io.quarkus.runtime"));
         arrows.put(".live", List.of(ROOT, ours("source"), ours("state"), ours("trial"), SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                 MUTINY, "io.quarkus.arc..", "jakarta.."));
         arrows.put(".platform",
@@ -147,7 +148,7 @@ class ArchitectureTest {
                         "io.micrometer..", "io.opentelemetry..", "org.jboss.logging.."),
                         "settings", "name", "core", "state", "follow", "trial", "ports", "node", "node.feed", "node.trial",
                         "store", "wire", "wire.tls", "secrets", "client", "write", "node.call", "source", "schema", "live",
-                        "health"));
+                        "health", "tool"));
         return arrows;
     }
 
@@ -276,6 +277,39 @@ class ArchitectureTest {
         assertThat(byName.values()).isNotEmpty().allSatisfy(types -> assertThat(types).hasSize(1));
     }
 
+    /** A native executable runs static initializers during its build, and all its processes get their results. */
+    @Test
+    void noStaticFieldHasSomethingOfTheMachine() {
+        assertThat(staticUsesOfTheMachine(MAIN)).isEmpty();
+        assertThat(staticUsesOfTheMachine(new ClassFileImporter().importClasses(Seeded.class))).hasSize(1);
+    }
+
+    private static List<String> staticUsesOfTheMachine(JavaClasses classes) {
+        Pattern machine = Pattern.compile("Random|UUID|Thread\\.|Executor|Clock\\.|\\.now\\(|InetAddress|KeyPair|KeyGenerator"
+                + "|java\\.lang\\.(System|Runtime|Process\\w*)\\.|java\\.nio\\.file\\.Files|io\\.netty|io\\.vertx\\.core\\.buffer");
+        return classes.stream().flatMap(it -> it.getStaticInitializer().stream()).flatMap(it -> it.getCallsFromSelf().stream())
+                .filter(it -> !it.isDeclaredInLambda() && machine.matcher(it.getTarget().getFullName()).find())
+                .map(JavaAccess::getDescription).toList();
+    }
+
+    /** For a new one, register what it finds in {@code NativeImageProcessor}, or let a static initializer find it. */
+    @Test
+    void onlyKnownClassesFindSomethingByItsName() {
+        Pattern byName = Pattern.compile("java\\.lang\\.Class(Loader)?\\."
+                + "(forName|loadClass|getResource\\w*|get(Declared)?(Method|Field|Constructor)s?)\\(|ServiceLoader");
+
+        assertThat(MAIN.stream().filter(type -> type.getMethodCallsFromSelf().stream()
+                .anyMatch(it -> byName.matcher(it.getTarget().getFullName()).find()))
+                .map(type -> type.getEnclosingClass().orElse(type).getSimpleName()).distinct())
+                .containsExactlyInAnyOrder("Allowed", "CheckedTypes", "Constraints", "Conversion", "MappingGroup", "ValueType",
+                        // Their build steps register these resources.
+                        "Schema", "Console",
+                        // In static initializers.
+                        "Generation", "HttpInsides", "Route",
+                        // The class that SmallRye Config has generated for a mapping.
+                        "Quarkus4");
+    }
+
     @Test
     void nothingIsSerializedByJava() {
         noJavaSerialization().check(MAIN);
@@ -339,6 +373,11 @@ class ArchitectureTest {
     static final class Clocked {
         final java.time.Instant now = java.time.Instant.EPOCH;
         final DescribedPredicate<JavaClass> foreign = DescribedPredicate.alwaysTrue();
+    }
+
+    /** Would have the same seed in each process of an executable. */
+    static final class Seeded {
+        static final long SEED = System.nanoTime();
     }
 
     /** Reads what it is given. */

@@ -8,6 +8,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 public final class RaftConfigBuilder implements ConfigBuilder {
     @Override
     public SmallRyeConfigBuilder configBuilder(SmallRyeConfigBuilder builder) {
+        ToolCommand.runIfGiven();
         SecuritySettingsInterceptor security = new SecuritySettingsInterceptor();
         ReadsInterceptor reads = new ReadsInterceptor();
         return builder.withInterceptors(security, reads).withSources(new RaftConfigSourceFactory(security, reads, builder));

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.runtime;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import jakarta.validation.Validator;
 
@@ -33,6 +34,11 @@ public class RaftConfigRecorder {
      */
     public void stopWithTheApplication(ShutdownContext shutdown) {
         shutdown.addLastShutdownTask(RaftConfigHolder::stop);
+    }
+
+    /** Recorded at static init, for a packaged application. */
+    public void offerTool(Supplier<String[]> commandLine) {
+        ToolCommand.readFrom(commandLine);
     }
 
     /** Recorded at run time init: from now on the application's configuration is complete. */

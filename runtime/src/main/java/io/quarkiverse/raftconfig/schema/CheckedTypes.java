@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 
 import org.eclipse.microprofile.config.spi.Converter;
 
+import io.quarkus.runtime.ImageMode;
 import io.smallrye.common.net.Inet;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
@@ -54,11 +55,24 @@ public final class CheckedTypes {
             String text = value.strip();
             if (text.isEmpty()) {
                 return null;
-            } else if (application.getResource(text.replace('.', '/') + ".class") == null) {
+            } else if (!has(application, text)) {
                 throw new IllegalArgumentException("no class has this name");
             }
             return Object.class;
         };
+    }
+
+    /** A native executable has no class files. It loads nothing, and finds the classes that its build has registered. */
+    private static boolean has(ClassLoader application, String name) {
+        if (ImageMode.current() == ImageMode.JVM) {
+            return application.getResource(name.replace('.', '/') + ".class") != null;
+        }
+        try {
+            Class.forName(name, false, application);
+            return true;
+        } catch (ClassNotFoundException | LinkageError e) {
+            return false;
+        }
     }
 
     /** A configuration that {@code builder} makes checks these types without converting them. */

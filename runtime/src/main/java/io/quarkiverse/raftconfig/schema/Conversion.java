@@ -21,18 +21,21 @@ import io.smallrye.config.inject.ConfigProducerUtil;
 /** Converts one text as the application reads it at the place of a declaration. */
 record Conversion(SmallRyeConfig config, ClassLoader application) {
 
-    /** Null if the application has no converter for it. */
+    /**
+     * Null if the application has no converter for it.
+     *
+     * @throws TypeNotPresentException if the type or the declared converter can't be loaded
+     */
     @Nullable
     Converter<?> of(Declaration declaration) {
+        String own = declaration.converter();
         try {
-            String own = declaration.converter();
             if (own == null) {
                 return injecting(declaration.type());
             }
             return declaration.has(Trait.ONE_TEXT) ? instance(own) : withElements(declaration.type(), instance(own));
         } catch (ReflectiveOperationException | LinkageError e) {
-            // The application can't use it either, and reports that when it starts.
-            return null;
+            throw new TypeNotPresentException(own == null ? declaration.type().toString() : own, e);
         }
     }
 

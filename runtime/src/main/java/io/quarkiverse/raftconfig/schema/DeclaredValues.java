@@ -96,8 +96,13 @@ public final class DeclaredValues {
     }
 
     private List<String> problems(Declaration declaration, String value) {
-        Converter<?> converter = converters
-                .computeIfAbsent(declaration, it -> Optional.ofNullable(conversion.of(it))).orElse(null);
+        Converter<?> converter;
+        try {
+            converter = converters.computeIfAbsent(declaration, it -> Optional.ofNullable(conversion.of(it))).orElse(null);
+        } catch (TypeNotPresentException e) {
+            return List.of("can't be checked: the application can't load " + e.typeName() + ", which "
+                    + declaration.declaredBy() + " declares. In a native executable, add it to @RegisterForReflection");
+        }
         if (converter == null) {
             return List.of();
         }

@@ -79,8 +79,12 @@ public record ValueType(String raw, List<ValueType> arguments) {
         return SEVERAL.matcher(toString()).find();
     }
 
+    public boolean isArray() {
+        return raw.endsWith("[]");
+    }
+
     /** That of an array. */
-    ValueType element() {
+    public ValueType element() {
         return of(raw.substring(0, raw.length() - 2));
     }
 
@@ -90,7 +94,7 @@ public record ValueType(String raw, List<ValueType> arguments) {
 
     /** Its raw type; the class is not initialized. */
     public Class<?> load(ClassLoader application) throws ClassNotFoundException {
-        if (raw.endsWith("[]")) {
+        if (isArray()) {
             return Array.newInstance(element().load(application), 0).getClass();
         }
         return switch (raw) {

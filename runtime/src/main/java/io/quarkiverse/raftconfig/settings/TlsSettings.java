@@ -33,7 +33,7 @@ public final class TlsSettings {
             + "=true to communicate without TLS: then anyone who reaches the peer port can write every property";
 
     static final String TOKEN_COMMAND = "java -cp 'quarkus-app/lib/main/*:quarkus-app/lib/boot/*' "
-            + "io.quarkiverse.raftconfig.tool.RaftConfigTool token";
+            + "io.quarkiverse.raftconfig.tool.RaftConfigTool token (native executable: ./app-runner raft-config-tool token)";
 
     private TlsSettings() {
     }

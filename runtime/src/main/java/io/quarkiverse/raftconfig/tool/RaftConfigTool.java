@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.wire.tls.FollowToken;
  *
  * <pre>
  * java -cp 'quarkus-app/lib/main/*:quarkus-app/lib/boot/*' io.quarkiverse.raftconfig.tool.RaftConfigTool verify DATA-DIR
+ * ./shop-runner raft-config-tool verify DATA-DIR
  * </pre>
  *
  * Its exit codes are {@link #DONE} to {@link #REFUSED}.
@@ -44,7 +45,15 @@ public final class RaftConfigTool {
     }
 
     public static void main(String[] args) {
-        System.exit(run(args, System.getenv(), System.out, System.err));
+        System.exit(run(args));
+    }
+
+    /** Returns the exit code. */
+    public static int run(String[] args) {
+        int code = run(args, System.getenv(), System.out, System.err);
+        System.out.flush();
+        System.err.flush();
+        return code;
     }
 
     /**

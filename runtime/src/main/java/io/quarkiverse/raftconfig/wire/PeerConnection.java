@@ -43,7 +43,7 @@ final class PeerConnection {
     private static final Logger LOG = Logger.getLogger(PeerConnection.class);
     /** The most requests of the peer that may be unanswered here: more than {@code limits.in-flight} allows a correct peer. */
     private static final int UNANSWERED_MAX = 32_768;
-    private static final Buffer PING = Buffer.buffer(new byte[8]);
+    private static final int PING_BYTES = 8;
 
     final long id;
     final boolean dialledHere;
@@ -324,7 +324,7 @@ final class PeerConnection {
     /** @param alive runs if the peer answers */
     void ping(Runnable alive) {
         pingedAtMillis = session.loop.nowMillis();
-        http.ping(PING).onSuccess(pong -> {
+        http.ping(Buffer.buffer(new byte[PING_BYTES])).onSuccess(pong -> {
             heardAtMillis = session.loop.nowMillis();
             alive.run();
         });

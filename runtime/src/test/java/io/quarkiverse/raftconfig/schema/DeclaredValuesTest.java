@@ -80,8 +80,16 @@ class DeclaredValuesTest {
 
     @Test
     void whatNoConverterKnowsIsTaken() {
-        for (String type : List.of(Unconvertible.class.getName(), "acme.IsGone")) {
-            assertThat(values(injected("a", ValueType.of(type), false)).problems("a", "x")).isEmpty();
+        assertThat(values(injected("a", ValueType.of(Unconvertible.class), false)).problems("a", "x")).isEmpty();
+    }
+
+    @Test
+    void aValueIsRejectedIfItsCheckLacksAClass() {
+        Declaration converted = new Declaration("a", ValueType.of("int"), false, false, Places.class.getName(), "field", false,
+                "acme.IsGone", List.of());
+
+        for (Declaration place : List.of(injected("a", ValueType.of("acme.IsGone"), false), converted)) {
+            assertThat(values(place).problems("a", "1")).singleElement().asString().contains("can't be checked", "acme.IsGone");
         }
     }
 

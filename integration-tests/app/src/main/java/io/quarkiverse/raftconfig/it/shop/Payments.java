@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.LiveValue;
 @ConfigScoped
 @Path("/shop/payments")
 public class Payments {
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private final HttpClient http = HttpClient.newHttpClient();
 
     private final Optional<URI> address;
     private final Duration timeout;
@@ -53,7 +53,7 @@ public class Payments {
         // The room for the receipt is reserved first: nobody should pay without one.
         byte[] receipt = new byte[receiptBytesMax.get()];
         try {
-            HttpResponse<InputStream> response = HTTP.send(HttpRequest.newBuilder(service).timeout(timeout)
+            HttpResponse<InputStream> response = http.send(HttpRequest.newBuilder(service).timeout(timeout)
                     .POST(BodyPublishers.ofString(customer)).build(), BodyHandlers.ofInputStream());
             try (InputStream body = response.body()) {
                 int length = body.readNBytes(receipt, 0, receipt.length);

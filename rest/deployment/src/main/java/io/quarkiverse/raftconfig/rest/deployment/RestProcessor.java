@@ -37,6 +37,7 @@ import io.quarkus.deployment.annotations.Consume;
 import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.LaunchModeBuildItem;
+import io.quarkus.deployment.builditem.NativeImageEnableAllCharsetsBuildItem;
 import io.quarkus.deployment.builditem.nativeimage.ReflectiveClassBuildItem;
 import io.quarkus.deployment.pkg.builditem.CurateOutcomeBuildItem;
 import io.quarkus.dev.spi.DevModeType;
@@ -104,6 +105,12 @@ public final class RestProcessor {
                 .addBeanClasses(ApiResource.class, Responses.class, RequestFilter.class, Authentication.class,
                         SettingsProducer.class)
                 .build());
+    }
+
+    /** A request may name any charset, such as windows-1252 for an old file. A native executable has only a few by default. */
+    @BuildStep
+    NativeImageEnableAllCharsetsBuildItem charsets() {
+        return new NativeImageEnableAllCharsetsBuildItem();
     }
 
     @BuildStep

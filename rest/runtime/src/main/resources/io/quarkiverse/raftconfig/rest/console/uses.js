@@ -197,6 +197,9 @@ export function sourceName(source) {
         return t('source.environment');
     } else if (/^SysPropConfigSource/.test(source)) {
         return t('source.system');
+    } else if (source === 'Runtime Values' || source === 'BuildTime RunTime Fixed') {
+        // Quarkus records the configuration files during the build. A native executable has only this copy.
+        return t('source.build');
     }
     return /([^/\\]+)\]$/.exec(source)?.[1] ?? source;
 }

@@ -1,0 +1,75 @@
+package io.quarkiverse.raftconfig.deployment;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.schema.Declaration;
+import io.quarkiverse.raftconfig.schema.MappingRoot;
+import io.quarkiverse.raftconfig.schema.ValueType;
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
+import io.quarkus.deployment.annotations.BuildProducer;
+import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.builditem.ConfigClassBuildItem;
+import io.quarkus.deployment.builditem.ExtensionSslNativeSupportBuildItem;
+import io.quarkus.deployment.builditem.nativeimage.ReflectiveClassBuildItem;
+
+/** A native executable finds a class or a member by its name only if the build has registered it. */
+public final class NativeImageProcessor {
+
+    /** Also without a node. */
+    @BuildStep
+    ReflectiveClassBuildItem liveValues(ValidationPhaseBuildItem beans) {
+        return withMethods(
+                LiveValueProcessor.livePoints(beans).flatMap(it -> classes(ValueType.parse(it.value("type").asString()))))
+                .build();
+    }
+
+    /** A check loads the declared type, and SmallRye Config looks for a converter among its methods and constructors. */
+    @BuildStep(onlyIf = RaftConfigEnabled.class)
+    ReflectiveClassBuildItem converters(SchemaBuildItem schema) {
+        return withMethods(schema.declarations.stream()
+                .flatMap(it -> Stream.concat(classes(it.type()), Stream.ofNullable(it.converter())))).build();
+    }
+
+    /** A check gives the validator the field or method that has the constraints. */
+    @BuildStep(onlyIf = RaftConfigEnabled.class)
+    ReflectiveClassBuildItem constraints(SchemaBuildItem schema) {
+        return withMethods(schema.declarations.stream().filter(it -> !it.constraints().isEmpty()).map(Declaration::declaredIn))
+                .fields().build();
+    }
+
+    /** Checks and live values build mappings again. The validator takes a method that it can't see for a valid one. */
+    @BuildStep(onlyIf = RaftConfigEnabled.class)
+    void mappings(SchemaBuildItem schema, List<ConfigClassBuildItem> classes, BuildProducer<ReflectiveClassBuildItem> found) {
+        Set<String> roots = schema.roots.stream().map(MappingRoot::declaredIn).collect(Collectors.toSet());
+        for (ConfigClassBuildItem root : classes) {
+            if (roots.contains(root.getConfigClass().getName())) {
+                Stream<String> groups = root.getConfigComponentInterfaces().stream()
+                        .flatMap(NativeImageProcessor::withInterfaces).map(Class::getName);
+                found.produce(withMethods(Stream.concat(groups, root.getGeneratedClasses().stream())).build());
+            }
+        }
+    }
+
+    /** Nodes use TLS, also in an application without an HTTP server. */
+    @BuildStep(onlyIf = RaftConfigEnabled.class)
+    ExtensionSslNativeSupportBuildItem tls() {
+        return new ExtensionSslNativeSupportBuildItem("raft-config");
+    }
+
+    private static Stream<String> classes(ValueType type) {
+        Stream<ValueType> parts = type.isArray() ? Stream.of(type.element()) : type.arguments().stream();
+        return Stream.concat(Stream.of(type.raw()), parts.flatMap(NativeImageProcessor::classes));
+    }
+
+    private static Stream<Class<?>> withInterfaces(Class<?> type) {
+        return Stream.concat(Stream.of(type), Stream.of(type.getInterfaces()).flatMap(NativeImageProcessor::withInterfaces));
+    }
+
+    private static ReflectiveClassBuildItem.Builder withMethods(Stream<String> classes) {
+        return ReflectiveClassBuildItem.builder(classes.distinct().sorted().toList()).constructors().methods()
+                .reason(NativeImageProcessor.class.getName());
+    }
+}

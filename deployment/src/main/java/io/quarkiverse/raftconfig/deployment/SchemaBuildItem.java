@@ -1,0 +1,19 @@
+package io.quarkiverse.raftconfig.deployment;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.schema.Declaration;
+import io.quarkiverse.raftconfig.schema.MappingRoot;
+import io.quarkus.builder.item.SimpleBuildItem;
+
+/** What the application declares. */
+public final class SchemaBuildItem extends SimpleBuildItem {
+
+    final List<MappingRoot> roots;
+    final List<Declaration> declarations;
+
+    SchemaBuildItem(List<MappingRoot> roots, List<Declaration> declarations) {
+        this.roots = List.copyOf(roots);
+        this.declarations = List.copyOf(declarations);
+    }
+}
