@@ -582,6 +582,40 @@
             </properties>
         </profile>
         <profile>
+            <!-- ./mvnw verify -Dnative also builds native executables, and tests them. With the id native, Quarkus would build no jars. -->
+            <id>executables</id>
+            <activation>
+                <property>
+                    <name>native</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>graalvm</id>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <requireFilesExist>
+                                            <message>-Dnative needs GraalVM or Mandrel for Java 25. Install one, and set GRAALVM_HOME to the directory that has bin/native-image.</message>
+                                            <files>
+                                                <file>${env.GRAALVM_HOME}/bin/native-image</file>
+                                            </files>
+                                        </requireFilesExist>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- Nothing but SoakIT: ./mvnw verify -Psoak -pl integration-tests/cluster -am -->
             <id>soak</id>
             <properties>

@@ -28,6 +28,8 @@
         <test.log-manager>java.util.logging.LogManager</test.log-manager>
         <!-- The application comes from its own module's target directory, so that nothing needs to be installed. -->
         <cluster.app>${project.basedir}/../app/target/quarkus-app/quarkus-run.jar</cluster.app>
+        <!-- If it is set, replicas run this native executable of the same application instead. -->
+        <cluster.executable/>
         <cluster.app-for-archive>${project.basedir}/../app/target/app-for-archive/quarkus-run.jar</cluster.app-for-archive>
         <cluster.next-version>${project.basedir}/../app/target/next-version/quarkus-run.jar</cluster.next-version>
     </properties>
@@ -76,6 +78,7 @@
                         <cluster.fork>${surefire.forkNumber}</cluster.fork>
                         <cluster.app>${cluster.app}</cluster.app>
                         <cluster.live>${project.basedir}/../live/target/quarkus-app/quarkus-run.jar</cluster.live>
+                        <cluster.executable>${cluster.executable}</cluster.executable>
                         <cluster.app-for-archive>${cluster.app-for-archive}</cluster.app-for-archive>
                         <cluster.next-version>${cluster.next-version}</cluster.next-version>
                         <cluster.directory>${project.build.directory}/clusters</cluster.directory>
@@ -200,6 +203,18 @@
                     <scope>test</scope>
                 </dependency>
             </dependencies>
+        </profile>
+        <profile>
+            <!-- See the profile of the same name in the parent POM. -->
+            <id>executables</id>
+            <activation>
+                <property>
+                    <name>native</name>
+                </property>
+            </activation>
+            <properties>
+                <cluster.executable>${project.basedir}/../app/target/shop-runner</cluster.executable>
+            </properties>
         </profile>
         <profile>
             <!-- Faults for half an hour, one every ten seconds: see the profile of the same name in the parent POM. -->

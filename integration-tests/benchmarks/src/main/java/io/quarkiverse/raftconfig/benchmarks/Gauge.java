@@ -34,6 +34,10 @@ final class Gauge implements AutoCloseable {
     }
 
     private static String managementOf(Replica replica) throws IOException {
+        if (Replica.isExecutable(replica.app())) {
+            // The signal that asks a JVM to listen would end it.
+            throw new IOException("this measurement reads the heap of a JVM: run it without -Dload.executable");
+        }
         try {
             VirtualMachine machine = VirtualMachine.attach(Long.toString(replica.handle().pid()));
             try {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -33,6 +34,9 @@ public final class Load {
 
     /** Whether each JVM of the replicas starts with an {@link Archive} of its classes. */
     private static final boolean ARCHIVE = Boolean.getBoolean("load.archive");
+
+    /** The native executable of the shop, which the replicas run instead of the jar. */
+    private static final Optional<Path> EXECUTABLE = Optional.ofNullable(System.getProperty("load.executable")).map(Path::of);
 
     private final PrintStream out = System.out;
 
@@ -63,7 +67,7 @@ public final class Load {
                                        Load restarts [runs]            until a follower is ready, over TLS and without it
                                        Load fail-over [kills]          from kill -9 of the leader to the next acknowledged write
                                        Load idle [seconds]             CPU of each of three replicas when nothing happens
-                                       Load start-up <jar> <jar> ...   what packaged applications need to start, compared with the first
+                                       Load start-up <app> <app> ...   what jars or executables need to start, compared with the first
                                        Load footprint [writes]         disk and memory of three replicas while so much is written
                                        Load followers [followers] [processes]  changes on their way to many followers, also while nodes are killed
                                        Load cold [seconds]             writes to replicas that have just started, restart and are killed, and to etcd
@@ -270,7 +274,12 @@ public final class Load {
     /** @param warmUp with 64 writers, before their writes are counted */
     private void cold(Duration warmUp) throws IOException {
         ColdStart.rehearse();
-        try (Subject own = Subject.of(cluster("cold"))) {
+        if (EXECUTABLE.isPresent()) {
+            try (Subject executable = Subject.of("executable", cluster("cold"))) {
+                measure(executable, warmUp);
+            }
+        }
+        try (Subject own = Subject.of("raft-config", cluster(APP, "cold"))) {
             measure(own, warmUp);
         }
         if (!Etcd.isInstalled()) {
@@ -302,11 +311,15 @@ public final class Load {
     }
 
     private static Cluster cluster(String name) {
-        return Cluster.of(APP.toAbsolutePath(), DIRECTORY.resolve(name).toAbsolutePath(), withArchive(APP, DIRECTORY, JVM), 3);
+        return cluster(EXECUTABLE.orElse(APP), name);
     }
 
-    static List<String> withArchive(Path jar, Path directory, List<String> jvm) {
-        return ARCHIVE ? Archive.make(jar, directory, jvm) : jvm;
+    private static Cluster cluster(Path app, String name) {
+        return Cluster.of(app.toAbsolutePath(), DIRECTORY.resolve(name).toAbsolutePath(), withArchive(app, DIRECTORY, JVM), 3);
+    }
+
+    static List<String> withArchive(Path app, Path directory, List<String> jvm) {
+        return ARCHIVE && !Replica.isExecutable(app) ? Archive.make(app, directory, jvm) : jvm;
     }
 
     static void pause(Duration duration) {

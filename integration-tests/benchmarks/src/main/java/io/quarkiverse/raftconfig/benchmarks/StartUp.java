@@ -36,23 +36,23 @@ final class StartUp {
         this.out = out;
     }
 
-    /** @param jars the others are compared with the first */
-    void compare(List<Path> jars) throws IOException {
-        List<List<String>> options = jars.stream().map(jar -> Load.withArchive(jar, directory, jvm)).toList();
+    /** @param apps the others are compared with the first */
+    void compare(List<Path> apps) throws IOException {
+        List<List<String>> options = apps.stream().map(app -> Load.withArchive(app, directory, jvm)).toList();
         List<SortedMap<String, Integer>> classes = new ArrayList<>();
-        for (Path jar : jars) {
+        for (Path app : apps) {
             // This start also fills the page cache.
-            classes.add(classes(jar));
+            classes.add(classes(app));
         }
-        List<List<Start>> starts = jars.stream().<List<Start>> map(jar -> new ArrayList<>()).toList();
+        List<List<Start>> starts = apps.stream().<List<Start>> map(app -> new ArrayList<>()).toList();
         for (int run = 0; run < RUNS; run++) {
-            for (int i = 0; i < jars.size(); i++) {
-                starts.get(i).add(start(jars.get(i), options.get(i)));
+            for (int i = 0; i < apps.size(); i++) {
+                starts.get(i).add(start(apps.get(i), options.get(i)));
             }
         }
         out.printf(Locale.ROOT, "medians of %d starts, and the difference to the first%n", RUNS);
-        for (int i = 0; i < jars.size(); i++) {
-            out.println(jars.get(i));
+        for (int i = 0; i < apps.size(); i++) {
+            out.println(apps.get(i));
             print("first answer, s", starts, i, Start::seconds);
             print("CPU until then, s", starts, i, Start::cpuSeconds);
             print("memory resident then, MB", starts, i, Start::residentMegabytes);
@@ -62,24 +62,27 @@ final class StartUp {
         }
     }
 
-    private SortedMap<String, Integer> classes(Path jar) throws IOException {
+    private SortedMap<String, Integer> classes(Path app) throws IOException {
         Path log = Files.createTempFile(Files.createDirectories(directory), "classes", ".log");
         List<String> options = new ArrayList<>(jvm);
-        options.add(LoadedClasses.option(log));
-        start(jar, options);
+        options.add(LoadedClasses.option(log)); // An executable does not get this option, and loads no classes.
+        start(app, options);
         return LoadedClasses.byPackage(log);
     }
 
-    private Start start(Path jar, List<String> options) throws IOException {
+    private Start start(Path app, List<String> options) throws IOException {
         Path home = Files.createTempDirectory(Files.createDirectories(directory), "start-up");
         int port = Ports.free(1).get(0);
-        try (var replica = new Replica("a", port, home, jar.toAbsolutePath(), options, settings(port))) {
+        try (var replica = new Replica("a", port, home, app.toAbsolutePath(), options, settings(port))) {
             long begun = System.nanoTime();
             replica.start();
             replica.awaitServing(Cluster.START_TIMEOUT);
             double seconds = (System.nanoTime() - begun) / 1e9;
             double cpuSeconds = replica.handle().info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
             double residentMegabytes = Gauge.residentBytes(replica) / 1e6;
+            if (Replica.isExecutable(app)) {
+                return new Start(seconds, cpuSeconds, residentMegabytes, Double.NaN);
+            }
             try (Gauge gauge = new Gauge(replica)) {
                 return new Start(seconds, cpuSeconds, residentMegabytes, gauge.liveHeapBytes() / 1e6);
             }

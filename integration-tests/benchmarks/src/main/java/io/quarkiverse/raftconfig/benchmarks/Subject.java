@@ -34,18 +34,13 @@ interface Subject extends AutoCloseable {
     void close();
 
     /** @param cluster which is not started yet */
-    static Subject of(Cluster cluster) {
+    static Subject of(String name, Cluster cluster) {
         cluster.start();
-        return new Own(cluster);
+        return new Own(name, cluster);
     }
 
     /** This extension. */
-    record Own(Cluster cluster) implements Subject {
-        @Override
-        public String name() {
-            return "raft-config";
-        }
-
+    record Own(String name, Cluster cluster) implements Subject {
         @Override
         public int leader() {
             return cluster.replicas().indexOf(cluster.awaitLeader(Cluster.START_TIMEOUT));

@@ -46,16 +46,16 @@ public final class Cluster implements AutoCloseable {
     /**
      * A cluster that is not started yet.
      *
-     * @param jar of the packaged application
+     * @param app the jar of the packaged application, or its native executable
      * @param directory for data and logs; emptied first
      * @param jvmOptions of each replica
      * @param httpPorts one for each replica, which are called {@code a}, {@code b}, and so on
      * @param settings of each replica; they take the place of those which this method would set
      */
-    public static Cluster of(Path jar, Path directory, List<String> jvmOptions, List<Integer> httpPorts,
+    public static Cluster of(Path app, Path directory, List<String> jvmOptions, List<Integer> httpPorts,
             List<Integer> peerPorts, Map<String, String> settings) {
-        if (!Files.isRegularFile(jar)) {
-            throw new IllegalStateException("no packaged application at " + jar + ": build it first, with ./mvnw package");
+        if (!Files.isRegularFile(app)) {
+            throw new IllegalStateException("no packaged application at " + app + ": build it first, with ./mvnw package");
         }
         delete(directory);
         String members = members("127.0.0.1", peerPorts);
@@ -70,7 +70,7 @@ public final class Cluster implements AutoCloseable {
             own.put("quarkus.raft-config.startup.timeout", START_TIMEOUT.toSeconds() + "s");
             own.putAll(settings);
             String id = id(replicas.size());
-            replicas.add(new Replica(id, httpPorts.get(replicas.size()), directory.resolve(id), jar, jvmOptions, own));
+            replicas.add(new Replica(id, httpPorts.get(replicas.size()), directory.resolve(id), app, jvmOptions, own));
         }
         return new Cluster(replicas);
     }
@@ -94,9 +94,9 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** A cluster on free ports, with the defaults of every setting. */
-    public static Cluster of(Path jar, Path directory, List<String> jvmOptions, int size) {
+    public static Cluster of(Path app, Path directory, List<String> jvmOptions, int size) {
         List<Integer> ports = Ports.free(2 * size);
-        return of(jar, directory, jvmOptions, ports.subList(0, size), ports.subList(size, 2 * size), Map.of());
+        return of(app, directory, jvmOptions, ports.subList(0, size), ports.subList(size, 2 * size), Map.of());
     }
 
     static void delete(Path directory) {

@@ -19,6 +19,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -33,6 +35,8 @@ public final class Replica implements AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
     /** Whether one that starts {@linkplain #giveWay gives way} until {@link #awaitReady} has seen it ready; needs root. */
     private static final boolean STARTS_GIVE_WAY = Boolean.getBoolean("cluster.starts-give-way");
+    private static final Predicate<String> ALSO_OF_EXECUTABLES = Pattern.compile("-D|-Xm|-XX:\\+ExitOnOutOfMemoryError")
+            .asPredicate();
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(5))
@@ -44,15 +48,15 @@ public final class Replica implements AutoCloseable {
     private final List<String> jvmOptions;
     private final Map<String, String> settings;
     private final URI uri;
-    private Path jar;
+    private Path app;
     private volatile @Nullable Process process;
 
     /**
      * @param directory for the log of the process and, below it, its data
-     * @param jar of the packaged application
+     * @param app the jar of the packaged application, or its native executable
      * @param settings of the process, by name; environment variables have names in upper case
      */
-    public Replica(String id, int httpPort, Path directory, Path jar, List<String> jvmOptions, Map<String, String> settings) {
+    public Replica(String id, int httpPort, Path directory, Path app, List<String> jvmOptions, Map<String, String> settings) {
         this.id = id;
         this.httpPort = httpPort;
         this.directory = directory;
@@ -63,12 +67,21 @@ public final class Replica implements AutoCloseable {
         set("quarkus.http.port", Integer.toString(httpPort));
         set("quarkus.raft-config.node-id", id);
         set("quarkus.raft-config.data-dir", directory.resolve("data").toString());
-        this.jar = jar;
+        this.app = app;
+    }
+
+    /** Whether {@code app} is a native executable. It gets only those options of a JVM that it knows. */
+    public static boolean isExecutable(Path app) {
+        return !app.toString().endsWith(".jar");
+    }
+
+    public Path app() {
+        return app;
     }
 
     /** From the next start on it runs this build of the application, on the same data. */
-    public void useApp(Path jar) {
-        this.jar = jar;
+    public void useApp(Path app) {
+        this.app = app;
     }
 
     /** From the next start on it has this setting. */
@@ -137,8 +150,13 @@ public final class Replica implements AutoCloseable {
             throw new IllegalStateException("replica " + id + " runs already");
         }
         var line = new ArrayList<String>();
-        line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        line.addAll(jvmOptions);
+        if (isExecutable(app)) {
+            line.add(app.toString());
+            jvmOptions.stream().filter(ALSO_OF_EXECUTABLES).forEach(line::add);
+        } else {
+            line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            line.addAll(jvmOptions);
+        }
         var builder = new ProcessBuilder(line)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -151,7 +169,9 @@ public final class Replica implements AutoCloseable {
                 line.add("-D" + name + "=" + value);
             }
         });
-        line.addAll(List.of("-jar", jar.toString()));
+        if (!isExecutable(app)) {
+            line.addAll(List.of("-jar", app.toString()));
+        }
         try {
             Files.createDirectories(directory);
             process = Orphans.watch(builder.start());

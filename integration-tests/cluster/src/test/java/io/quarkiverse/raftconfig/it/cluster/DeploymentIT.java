@@ -94,7 +94,7 @@ class DeploymentIT {
         String command = Files.readString(DOCS.resolve("security.md")).lines()
                 .filter(it -> it.startsWith("java -cp ") && it.endsWith(" token")).findFirst().orElseThrow();
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).redirectError(ProcessBuilder.Redirect.INHERIT)
-                .directory(ThreeReplicas.app().resolve("../..").toAbsolutePath().normalize().toFile());
+                .directory(ThreeReplicas.jar().resolve("../..").toAbsolutePath().normalize().toFile());
         shell.environment().put("QUARKUS_RAFT_CONFIG_PEER_SECRET", secret);
         shell.environment().merge("PATH", System.getProperty("java.home") + File.separator + "bin",
                 (path, java) -> java + File.pathSeparator + path);

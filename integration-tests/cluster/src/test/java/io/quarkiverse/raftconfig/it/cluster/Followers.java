@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
 import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.app;
+import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.jar;
 
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -55,9 +56,9 @@ final class Followers implements AutoCloseable {
         return follower;
     }
 
-    /** Another build of the application, which accepts only numbers as banner. */
+    /** Another build of the application, which accepts only numbers as banner. It always runs on a JVM. */
     Path withNumberAsBanner() throws IOException {
-        Path original = Objects.requireNonNull(app().getParent());
+        Path original = Objects.requireNonNull(jar().getParent());
         Path copy = directory.resolve("other-build");
         try (Stream<Path> files = Files.walk(original)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -71,7 +72,7 @@ final class Followers implements AutoCloseable {
             Files.writeString(schema, Files.readString(schema).replace("shop.banner\tjava.lang.String",
                     "shop.banner\tjava.lang.Integer"));
         }
-        return copy.resolve(app().getFileName());
+        return copy.resolve(jar().getFileName());
     }
 
     int count() {

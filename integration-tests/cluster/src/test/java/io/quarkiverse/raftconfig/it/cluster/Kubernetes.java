@@ -37,7 +37,7 @@ final class Kubernetes implements AutoCloseable {
         kubernetes.script("down");
         try {
             kubernetes.script("up");
-            kubernetes.images("shop", ThreeReplicas.app().toAbsolutePath().resolveSibling(""));
+            kubernetes.images("shop", ThreeReplicas.jar().toAbsolutePath().resolveSibling(""));
         } catch (RuntimeException | Error e) {
             kubernetes.close();
             throw e;

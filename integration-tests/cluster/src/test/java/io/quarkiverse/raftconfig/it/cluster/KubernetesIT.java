@@ -399,7 +399,7 @@ class KubernetesIT {
     @Test
     void theGeneratedManifestWorksToo() throws IOException {
         // given the generated manifest, with the name of an image
-        Path generated = generated(ThreeReplicas.app().resolveSibling(".."), "shop:1");
+        Path generated = generated(ThreeReplicas.jar().resolveSibling(".."), "shop:1");
         KubernetesShop its = new KubernetesShop(kubernetes, "generated");
         its.apply(generated);
 

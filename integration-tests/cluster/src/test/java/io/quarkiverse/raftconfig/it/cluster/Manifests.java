@@ -64,6 +64,11 @@ final class Manifests {
         return documents("kustomization.yaml").get(0);
     }
 
+    /** What the component in {@code directory} merges into a manifest. */
+    static JsonNode patch(String directory) throws IOException {
+        return YAML.readTree(documents(directory + "/kustomization.yaml").get(0).at("/patches/0/patch").asText());
+    }
+
     /** The names of all manifests in the directory. */
     static List<String> files() throws IOException {
         try (Stream<Path> files = Files.list(DIRECTORY)) {
@@ -78,7 +83,7 @@ final class Manifests {
 
     /** What {@code quarkus-kubernetes} has generated for the shop. */
     static StatefulSet generated() throws IOException {
-        Path file = ThreeReplicas.app().resolveSibling("../kubernetes/kubernetes.yml").toAbsolutePath().normalize();
+        Path file = ThreeReplicas.jar().resolveSibling("../kubernetes/kubernetes.yml").toAbsolutePath().normalize();
         return read(file.toString()).stream().filter(StatefulSet.class::isInstance).map(StatefulSet.class::cast).findFirst()
                 .orElseThrow();
     }

@@ -49,6 +49,10 @@ class OfflineToolIT {
         assertThat(looked.code()).as(looked.printed()).isZero();
         assertThat(looked.printed()).contains("Intact", "node id       a").doesNotContain("what is left");
 
+        // and the application itself runs the same tool, in place of a node
+        Ran itself = run("java -jar '" + ThreeReplicas.jar() + "' raft-config-tool verify '" + data.toAbsolutePath() + "'");
+        assertThat(itself).isEqualTo(looked);
+
         // when a dry run of a recovery is requested, then it prints the steps, and changes nothing
         Ran asked = run(recover);
         assertThat(asked.code()).as(asked.printed()).isEqualTo(4);
@@ -79,7 +83,7 @@ class OfflineToolIT {
 
     /** Where the application was built, as the guide says. */
     private static Ran run(String command) throws IOException, InterruptedException {
-        Path module = ThreeReplicas.app().toAbsolutePath().normalize();
+        Path module = ThreeReplicas.jar().toAbsolutePath().normalize();
         while (!Files.exists(module.resolve("pom.xml"))) {
             module = Objects.requireNonNull(module.getParent());
         }

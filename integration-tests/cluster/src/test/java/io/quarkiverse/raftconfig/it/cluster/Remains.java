@@ -99,7 +99,7 @@ record Remains(Set<String> files, long base, long last, long snapshot) {
     }
 
     private static String verify(Path directory) {
-        Path lib = ThreeReplicas.app().resolveSibling("lib");
+        Path lib = ThreeReplicas.jar().resolveSibling("lib");
         try {
             Process verify = Orphans.watch(new ProcessBuilder(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",

@@ -28,7 +28,7 @@ class StartIT {
         List<String> options = new ArrayList<>(Cluster.SMALL_JVM);
         options.add(LoadedClasses.option(log));
         try (Replica replica = new Replica("a", Ports.free(1).get(0), directory,
-                Path.of(ThreeReplicas.required("cluster.app")), options, Map.of())) {
+                ThreeReplicas.jar(), options, Map.of())) {
 
             // when it has started, and has made the first write, whose classes it loads beside the start
             replica.start();

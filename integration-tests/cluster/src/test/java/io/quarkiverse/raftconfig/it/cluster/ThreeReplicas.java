@@ -32,8 +32,14 @@ class ThreeReplicas
         this.settings = settings;
     }
 
-    /** The packaged application, built by the module beside this one. */
+    /** What replicas run: the jar, or with {@code -Dnative} the executable. */
     static Path app() {
+        String executable = System.getProperty("cluster.executable", "");
+        return executable.isEmpty() ? jar() : Path.of(executable);
+    }
+
+    /** The packaged application, built by the module beside this one. */
+    static Path jar() {
         return Path.of(required("cluster.app"));
     }
 

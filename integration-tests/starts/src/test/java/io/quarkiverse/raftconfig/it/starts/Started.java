@@ -11,6 +11,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +28,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 final class Started implements AutoCloseable {
 
     static final ObjectMapper JSON = new ObjectMapper();
+    /** The system property with the path of the native executable. */
+    static final String EXECUTABLE = "starts.executable";
 
     private static final Path FILES = Path.of("target", "starts");
     private static final Path ARCHIVE = FILES.resolve("classes.jsa");
@@ -38,36 +42,45 @@ final class Started implements AutoCloseable {
     private final Process process;
     private final Path log;
 
-    private Started(String directory, Map<String, String> file, String option) throws IOException {
-        Path own = Files.createTempDirectory(Files.createDirectories(FILES), directory).toAbsolutePath();
+    private Started(List<String> program, Map<String, String> file) throws IOException {
+        Path own = Files.createTempDirectory(Files.createDirectories(FILES), "start").toAbsolutePath();
         Properties properties = new Properties();
         properties.putAll(file);
         try (Writer writer = Files.newBufferedWriter(own.resolve("written.properties"))) {
             properties.store(writer, null);
         }
         log = own.resolve("log");
-        process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), option, "-Xmx256m",
-                "-Xmn96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:-BytecodeVerificationRemote", "-Djdk.net.hosts.file=" + Files.writeString(own.resolve("hosts"), HOSTS),
+        List<String> command = new ArrayList<>(program);
+        command.addAll(1, List.of("-Xmx256m", "-Djdk.net.hosts.file=" + Files.writeString(own.resolve("hosts"), HOSTS),
                 "-Dquarkus.http.port=0", "-Dquarkus.raft-config.data-dir=" + own.resolve("data"),
-                "-Dquarkus.config.locations=" + own.resolve("written.properties").toUri(),
-                "-jar", Path.of("target", directory, "quarkus-run.jar").toString())
-                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+                "-Dquarkus.config.locations=" + own.resolve("written.properties").toUri()));
+        process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
 
-    /** With an empty store. */
+    private static List<String> jvm(String directory, String option) {
+        return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), option, "-Xmn96m",
+                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote", "-jar", Path.of("target", directory, "quarkus-run.jar").toString());
+    }
+
+    /** With an empty store. With {@code -Dnative} it is the executable. */
     static Started withStore() throws IOException {
-        return new Started("quarkus-app", Map.of(), "-Xshare:auto");
+        String executable = System.getProperty(EXECUTABLE);
+        return executable == null ? withStoreOnJvm() : new Started(List.of(executable), Map.of());
+    }
+
+    static Started withStoreOnJvm() throws IOException {
+        return new Started(jvm("quarkus-app", "-Xshare:auto"), Map.of());
     }
 
     /** Without the extension, and with these values in a file. */
     static Started plain(Map<String, String> file) throws IOException {
-        return new Started("plain", file, "-XX:SharedArchiveFile=" + ARCHIVE);
+        return new Started(jvm("plain", "-XX:SharedArchiveFile=" + ARCHIVE), file);
     }
 
     /** Makes later plain starts quicker. It pays after about ten. */
     static void archiveClasses() throws IOException, InterruptedException {
-        try (Started first = new Started("plain", Map.of(), "-XX:ArchiveClassesAtExit=" + ARCHIVE)) {
+        try (Started first = new Started(jvm("plain", "-XX:ArchiveClassesAtExit=" + ARCHIVE), Map.of())) {
             first.observations();
             first.process.destroy();
             first.process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS);

@@ -1,0 +1,97 @@
+package io.quarkiverse.raftconfig.it.live;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.Path;
+
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+import io.agroal.api.AgroalDataSource;
+import io.smallrye.config.ConfigMapping;
+import io.smallrye.config.WithDefault;
+
+/** Shows what each part works with, to a test in another process. */
+@Path("/probes")
+public class Probes {
+
+    @Inject
+    Door door;
+
+    @Inject
+    Hours hours;
+
+    @Inject
+    @RestClient
+    Stock stock;
+
+    @Inject
+    Jobs jobs;
+
+    @Inject
+    AgroalDataSource database;
+
+    @Inject
+    Quotes quotes;
+
+    @GET
+    @Path("bean")
+    public String bean() {
+        return door.greeting();
+    }
+
+    @GET
+    @Path("mapping")
+    public int mapping() {
+        return hours.opens();
+    }
+
+    @GET
+    @Path("client")
+    public String client() {
+        return stock.level();
+    }
+
+    /** What {@link Stock} calls, if it has this address. */
+    @GET
+    @Path("level")
+    public String level(@HeaderParam("X-Tenant") String tenant) {
+        return tenant;
+    }
+
+    @GET
+    @Path("job-has-run")
+    public boolean jobHasRun() {
+        return !jobs.runs.isEmpty();
+    }
+
+    @GET
+    @Path("pool")
+    public int pool() {
+        return database.getConfiguration().connectionPoolConfiguration().maxSize();
+    }
+
+    @GET
+    @Path("cache")
+    public int cache() {
+        return quotes.rate("EUR");
+    }
+
+    @ApplicationScoped
+    public static class Door {
+        @ConfigProperty(name = "door.sign", defaultValue = "Hello")
+        String sign;
+
+        public String greeting() {
+            return sign;
+        }
+    }
+
+    @ConfigMapping(prefix = "hours")
+    public interface Hours {
+        @WithDefault("9")
+        int opens();
+    }
+}
