@@ -11,6 +11,8 @@ resources:
   - backup.yaml
 # On OpenShift:
 # components: [openshift]
+# With a native executable:
+# components: [native]
 labels:
   - pairs:
       app.kubernetes.io/part-of: shop

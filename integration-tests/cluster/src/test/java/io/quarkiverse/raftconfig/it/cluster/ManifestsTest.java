@@ -108,6 +108,19 @@ class ManifestsTest {
     }
 
     @Test
+    void anExecutableGetsNoOptionsOfAJvmAndAsMuchTimeToStart() throws IOException {
+        JsonNode executable = Manifests.patch("native").at("/spec/template/spec/containers/0");
+        Probe startup = shop().getStartupProbe();
+
+        assertThat(executable.path("name").asText()).isEqualTo(shop().getName());
+        assertThat(executable.path("env").findValuesAsText("name")).containsExactlyInAnyOrderElementsOf(
+                shop().getEnv().stream().map(EnvVar::getName).filter(it -> it.startsWith("JAVA_")).toList());
+        assertThat(
+                executable.at("/startupProbe/periodSeconds").asInt() * executable.at("/startupProbe/failureThreshold").asInt())
+                .isEqualTo(startup.getPeriodSeconds() * startup.getFailureThreshold());
+    }
+
+    @Test
     void aPodStaysInItsServiceWithoutAMajority() throws IOException {
         assertThat(variable("QUARKUS_RAFT_CONFIG_HEALTH_READINESS").getValue()).isEqualTo("once");
     }
