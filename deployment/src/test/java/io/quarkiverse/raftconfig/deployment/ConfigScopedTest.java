@@ -136,7 +136,7 @@ class ConfigScopedTest {
                 // The values only grow, so a bean that is asked later must not have a smaller one.
                 found += pair.isWhole() && pair.left() <= caller.left() && caller.left() <= pair.left() ? 0 : 1;
                 calls.incrementAndGet();
-                Thread.yield();
+                Thread.onSpinWait();
             }
             return found;
         });

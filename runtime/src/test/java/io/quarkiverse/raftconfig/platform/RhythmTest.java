@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,6 @@ class RhythmTest {
 
     private static long change(Rhythm rhythm, long interval, long now) {
         rhythm.change(Duration.ofSeconds(interval), Instant.ofEpochSecond(now));
-        return rhythm.next().getEpochSecond();
+        return Objects.requireNonNull(rhythm.next()).getEpochSecond();
     }
 }

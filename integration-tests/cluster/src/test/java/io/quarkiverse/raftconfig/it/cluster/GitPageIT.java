@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
-import io.quarkiverse.raftconfig.node.Cluster;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -205,7 +203,8 @@ class GitPageIT {
     private Run promote() throws Exception {
         Run check = run(block("Promote from staging to production", "shell", 0));
         assertThat(values(PRODUCTION)).isEmpty();
-        run("git add production && git commit -q -m Promote && sh import.sh \"$PRODUCTION\" production/shop.properties").success();
+        run("git add production && git commit -q -m Promote && sh import.sh \"$PRODUCTION\" production/shop.properties")
+                .success();
         return check;
     }
 

@@ -18,6 +18,7 @@ import io.quarkus.cache.CaffeineCache;
 import io.quarkus.test.junit.QuarkusTest;
 
 @QuarkusTest
+@SuppressWarnings("NullAway.Init") // Quarkus sets the fields.
 class CachesTest {
     @Inject
     Quotes quotes;

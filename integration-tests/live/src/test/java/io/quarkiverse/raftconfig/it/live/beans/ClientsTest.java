@@ -47,6 +47,7 @@ import io.vertx.core.http.HttpServerResponse;
 
 /** An unchanged REST client follows its address, timeouts and headers, and the resource that calls it follows its values. */
 @QuarkusTest
+@SuppressWarnings("NullAway.Init") // Quarkus sets the fields.
 class ClientsTest {
     private static final String URL = "quarkus.rest-client.bank.url";
     private static final String TENANT = "quarkus.rest-client.bank.headers.X-Tenant";

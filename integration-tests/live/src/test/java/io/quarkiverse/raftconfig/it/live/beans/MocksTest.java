@@ -14,6 +14,7 @@ import io.quarkus.test.junit.QuarkusTest;
 
 /** A mock replaces a bean that follows changes, also across a change. */
 @QuarkusTest
+@SuppressWarnings("NullAway.Init") // Quarkus sets the fields.
 class MocksTest {
     @InjectMock
     Drawer mock;
