@@ -11,7 +11,7 @@ resources:
   - backup.yaml
 # On OpenShift:
 # components: [openshift]
-# With a native executable:
+# With a native executable (on OpenShift: [openshift, native]):
 # components: [native]
 labels:
   - pairs:

@@ -129,8 +129,6 @@
                                 <configuration>
                                     <properties>
                                         <quarkus.native.enabled>true</quarkus.native.enabled>
-                                        <quarkus.raft-config.rest.enabled>true</quarkus.raft-config.rest.enabled>
-                                        <quarkus.raft-config.rest.security>none</quarkus.raft-config.rest.security>
                                     </properties>
                                 </configuration>
                             </execution>

@@ -18,7 +18,7 @@ import io.quarkus.deployment.builditem.nativeimage.ReflectiveClassBuildItem;
 /** A native executable finds a class or a member by its name only if the build has registered it. */
 public final class NativeImageProcessor {
 
-    /** Also without a node. */
+    /** Live values also work when the extension is disabled. */
     @BuildStep
     ReflectiveClassBuildItem liveValues(ValidationPhaseBuildItem beans) {
         return withMethods(
@@ -40,7 +40,7 @@ public final class NativeImageProcessor {
                 .fields().build();
     }
 
-    /** Checks and live values build mappings again. The validator takes a method that it can't see for a valid one. */
+    /** Checks and live values build mappings again. The validator skips a method that is not registered. */
     @BuildStep(onlyIf = RaftConfigEnabled.class)
     void mappings(SchemaBuildItem schema, List<ConfigClassBuildItem> classes, BuildProducer<ReflectiveClassBuildItem> found) {
         Set<String> roots = schema.roots.stream().map(MappingRoot::declaredIn).collect(Collectors.toSet());

@@ -8,9 +8,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.tool.RaftConfigTool;
 
 /**
- * Runs the offline tool in place of the application: {@code ./shop-runner raft-config-tool verify DATA-DIR}. A native
- * executable
- * has only one main method.
+ * Runs the offline tool in place of the application, because a native executable has only one main method:
+ * {@code ./shop-runner raft-config-tool verify DATA-DIR}.
  */
 final class ToolCommand {
 

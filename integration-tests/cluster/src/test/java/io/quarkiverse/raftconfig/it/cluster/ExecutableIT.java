@@ -46,7 +46,7 @@ class ExecutableIT {
     }
 
     @Test
-    void eachProcessHasRandomNumbersOfItsOwn(Cluster cluster) {
+    void eachProcessHasItsOwnStorageId(Cluster cluster) {
         List<String> ids = cluster.replicas().get(0).status().json().path("membership").findValuesAsText("storageId");
 
         assertThat(ids).hasSize(3).doesNotHaveDuplicates();
