@@ -32,8 +32,7 @@ public final class TlsSettings {
             + key("peer.insecure")
             + "=true to communicate without TLS: then anyone who reaches the peer port can write every property";
 
-    static final String TOKEN_COMMAND = "java -cp 'quarkus-app/lib/main/*:quarkus-app/lib/boot/*' "
-            + "io.quarkiverse.raftconfig.tool.RaftConfigTool token (native executable: ./app-runner raft-config-tool token)";
+    static final String TOKEN_COMMAND = "java -jar quarkus-app/quarkus-run.jar raft-config-tool token";
 
     private TlsSettings() {
     }

@@ -126,8 +126,9 @@ record Inspection(Installation installation, Name name) {
                     connection.close();
                 }
                 Answer answer = installation.get(connection.answer());
-                // The property may be removed, and a follower knows no members.
-                boolean mayFail = route.startsWith("properties/") || !node.id().equals(installation.member().id());
+                // The property may be removed, a label may have none, and a follower knows no members.
+                boolean mayFail = route.startsWith("properties/") || route.matches("spring-.*\\{label}")
+                        || !node.id().equals(installation.member().id());
                 assertThat(answer.status()).as("%s at %s: %s", request, node.id(), answer).isIn(mayFail ? List.of(200, 404, 409)
                         : List.of(200));
                 assertThat(answer.body().length()).as("%s", request).isPositive();

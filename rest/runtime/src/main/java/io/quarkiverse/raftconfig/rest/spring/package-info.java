@@ -1,7 +1,6 @@
 /**
- * What clients of Spring Cloud Config get. {@link PropertySources} builds the response, and {@link Dialect} writes names,
- * values
- * and lists as each client reads them.
+ * What clients of Spring Cloud Config get. {@link PropertySources} builds the response, and {@link Dialect} writes it as
+ * each client reads it.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.rest.spring;
