@@ -11,13 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the extension adds to each start of an application. Loading classes takes most of that time. If one of these numbers is
+ * What the extension adds to each start of the shop, which also has a {@code @ConfigScoped} bean. Loading classes takes most of
+ * that time. If one of these numbers is
  * exceeded: does each start need the new classes, or could they load when they are used? {@code Load start-up} shows the time.
  */
 class StartIT {
     /** The parts of this extension, and the libraries that only it brings. */
     private static final Map<String, Integer> CLASSES_MAX = Map.of(
-            "io.quarkiverse.raftconfig", 1_420,
+            "io.quarkiverse.raftconfig", 1_540,
             "org.mapdb", 220,
             "org.eclipse.collections", 70);
 
