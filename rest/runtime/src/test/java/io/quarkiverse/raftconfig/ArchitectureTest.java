@@ -305,7 +305,7 @@ class ArchitectureTest {
                         // Their build steps register these resources.
                         "Schema", "Console",
                         // In static initializers.
-                        "Generation", "HttpInsides", "Route",
+                        "Generation", "HttpInsides", "Quarkus3", "Route",
                         // The class that SmallRye Config has generated for a mapping.
                         "Quarkus4");
     }

@@ -22,7 +22,7 @@ public interface Generation {
     /** The class that SmallRye Config generates for a {@code @ConfigMapping} or a group in one. */
     Class<?> implementation(Class<?> mapping) throws ClassNotFoundException;
 
-    /** The names that were given to {@code withMappingIgnore}. */
+    /** The names that were given to {@code withMappingIgnore}; empty if this version does not show them. */
     Set<String> ignoredPaths(SmallRyeConfigBuilder builder);
 
     /** The text that a config source must return for {@code value}, if expressions in it are expanded (MP Config §5.1.4). */

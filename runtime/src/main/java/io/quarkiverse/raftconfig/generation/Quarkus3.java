@@ -1,6 +1,10 @@
 package io.quarkiverse.raftconfig.generation;
 
+import java.lang.reflect.Method;
 import java.util.Set;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.smallrye.common.expression.Expression;
 import io.smallrye.common.expression.Expression.Flag;
@@ -11,6 +15,10 @@ import io.vertx.core.VertxOptions;
 
 /** Vert.x 4.5 and SmallRye Config 3. */
 final class Quarkus3 implements Generation {
+    /** Null from SmallRye Config 3.17 on, which Quarkus 3.40 has: it does not show the ignored names. */
+    private static final @Nullable Method IGNORED_PATHS = Stream.of(SmallRyeConfigBuilder.MappingBuilder.class.getMethods())
+            .filter(it -> it.getName().equals("getIgnoredPaths")).findFirst().orElse(null);
+
     @Override
     public OwnVertx startVertx(VertxOptions options, NamedThreads threads) {
         return new Vertx4(options, threads);
@@ -27,8 +35,13 @@ final class Quarkus3 implements Generation {
     }
 
     @Override
+    @SuppressWarnings("unchecked")
     public Set<String> ignoredPaths(SmallRyeConfigBuilder builder) {
-        return builder.getMappingsBuilder().getIgnoredPaths();
+        try {
+            return IGNORED_PATHS == null ? Set.of() : (Set<String>) IGNORED_PATHS.invoke(builder.getMappingsBuilder());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("This version of quarkus-raft-config does not support this version of Quarkus", e);
+        }
     }
 
     @Override
