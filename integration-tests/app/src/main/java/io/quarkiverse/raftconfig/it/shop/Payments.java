@@ -13,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -30,19 +32,27 @@ import io.quarkiverse.raftconfig.LiveValue;
 @ConfigScoped
 @Path("/shop/payments")
 public class Payments {
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final HttpClient http;
 
     private final Optional<URI> address;
     private final Duration timeout;
     private final LiveValue<Integer> receiptBytesMax;
 
     @Inject
-    Payments(@ConfigProperty(name = "shop.payment.address") Optional<URI> address,
+    Payments(HttpClient http, @ConfigProperty(name = "shop.payment.address") Optional<URI> address,
             @ConfigProperty(name = "shop.payment.timeout", defaultValue = "5s") Duration timeout,
             @ConfigProperty(name = "shop.payment.receipt-bytes-max", defaultValue = "1000") LiveValue<Integer> receiptBytesMax) {
+        this.http = http;
         this.address = address;
         this.timeout = timeout;
         this.receiptBytesMax = receiptBytesMax;
+    }
+
+    /** One for all instances of this bean. The first payment creates it. */
+    @Produces
+    @ApplicationScoped
+    static HttpClient http() {
+        return HttpClient.newHttpClient();
     }
 
     /** @return the receipt */
