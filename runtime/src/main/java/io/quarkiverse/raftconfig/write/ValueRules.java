@@ -44,7 +44,7 @@ public interface ValueRules {
         return List.of();
     }
 
-    /** Null if the application may use {@code name}; otherwise a message that says so. May block. */
+    /** Null if the application may use {@code name}; otherwise the message for the caller. May block. */
     default @Nullable String whyUnused(String name) {
         return null;
     }

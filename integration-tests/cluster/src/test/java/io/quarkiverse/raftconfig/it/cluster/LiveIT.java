@@ -73,7 +73,7 @@ class LiveIT {
         assertThat(slow.status()).as(slow.body()).isEqualTo(200);
         awaitEverywhere("500", 0);
 
-        // when such values are written without a trial, then each instance serves with the old one, and says so
+        // when such values are written without a trial, then each instance serves with the old one, and reports it
         Api.write(writer, OPENING, THROWS);
         awaitEverywhere("500", 1);
         Api.write(writer, OPENING, "2h");
