@@ -41,12 +41,13 @@ public class ConfigEvents {
         if (node == null) {
             return;
         }
-        node.applicationHasStarted();
+        ServedApplication application = node.application();
+        application.hasStarted();
         ExecutorService workers = Arc.container().getExecutorService();
-        node.watchUses(workers);
-        SeenState first = node.takeFirstShown();
+        application.watchUses(workers);
+        SeenState first = application.takeFirstShown();
         // With startup.values, the application sees no changes, so it gets no events either.
-        List<ChangeNotifier> changes = !node.values().areAll() ? List.of()
+        List<ChangeNotifier> changes = !application.values().areAll() ? List.of()
                 : ObserverGroup.of(ConfigChanged.class, failures, new AnyProperty(), new AnyPrefix()).stream()
                         .map(it -> new ChangeNotifier(it, first, workers, () -> ended)).toList();
         List<CoalescingTask> leaders = ObserverGroup.of(LeadershipChanged.class, failures).stream()
@@ -66,7 +67,7 @@ public class ConfigEvents {
                 }
             }
         };
-        node.subscribe(state -> node.afterBeans(() -> changes.forEach(it -> it.update(state))), listener);
+        application.subscribe(state -> application.afterBeans(() -> changes.forEach(it -> it.update(state))), listener);
     }
 
     void end(@Observes @Priority(1) ShutdownEvent stopping) {

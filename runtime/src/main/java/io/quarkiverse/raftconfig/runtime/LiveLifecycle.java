@@ -30,10 +30,11 @@ public class LiveLifecycle {
     /** After the scheduler has started. */
     void begin(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) StartupEvent event, RaftConfigBuildTimeConfig config) {
         RaftConfigHolder.ifRunning(node -> {
-            updates.begin(node.config(), config.follows(Live.MAPPINGS));
-            node.liveValues().alsoStale(updates::describeStale);
-            node.uses().alsoLive(updates::follows);
-            node.afterEachChange(updates::catchUp);
+            ServedApplication application = node.application();
+            updates.begin(application.config(), config.follows(Live.MAPPINGS));
+            application.liveValues().alsoStale(updates::describeStale);
+            application.uses().alsoLive(updates::follows);
+            application.afterEachChange(updates::catchUp);
         });
     }
 

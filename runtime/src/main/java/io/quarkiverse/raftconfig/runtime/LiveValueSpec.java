@@ -29,9 +29,9 @@ record LiveValueSpec(String name, String type, boolean mapping, String defaultVa
      *
      * @throws RuntimeException if there was no valid value before, and there is none now
      */
-    LiveValue<?> in(RunningNode node) {
-        LiveValues values = node.liveValues();
-        return with(node.application(), values::mapping, type -> values.property(name, type, defaultOrNull()));
+    LiveValue<?> in(ServedApplication application) {
+        LiveValues values = application.liveValues();
+        return with(application.classes(), values::mapping, type -> values.property(name, type, defaultOrNull()));
     }
 
     /**

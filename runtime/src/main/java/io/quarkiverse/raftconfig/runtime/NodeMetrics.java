@@ -64,9 +64,9 @@ record NodeMetrics(RunningNode node, MetricsFactory factory, Map<String, Metrics
                 () -> node.node().followers().below().followers());
         gauge("values.stale",
                 "The live values, beans and settings that keep earlier values, because they can't use the new ones",
-                () -> node.liveValues().describeStale().size());
+                () -> node.application().liveValues().describeStale().size());
         gauge("restart.pending", "The properties of which this instance uses an older value until it restarts",
-                () -> node.oldValues().find(name -> true).size());
+                () -> node.application().oldValues().find(name -> true).size());
         FileCredentials certificates = node.certificates();
         if (certificates != null) {
             builder("certificate.remaining", "The time until the first certificate of this node expires").unit("days")

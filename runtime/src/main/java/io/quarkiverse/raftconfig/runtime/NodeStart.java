@@ -304,7 +304,7 @@ final class NodeStart {
         } else if (StartupValues.revision(values) > node.node().state().revision()) {
             awaitCurrentValues(node, key("startup.values") + " is a later revision than it has");
         }
-        node.begins(last);
+        node.application().begins(last);
     }
 
     /** Wrong credentials fail the start: otherwise an update would replace all instances by ones without values. */

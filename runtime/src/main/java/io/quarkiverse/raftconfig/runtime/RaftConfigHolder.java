@@ -86,7 +86,7 @@ public final class RaftConfigHolder {
             running = null;
         }
         if (node != null) {
-            node.explainFailedStart();
+            node.application().explainFailedStart();
             node.close();
         }
     }

@@ -68,38 +68,37 @@ public class RaftConfigProducers {
     @Produces
     @Singleton
     Schema schema() {
-        return Schema.of(RaftConfigHolder.running().application());
+        return Schema.of(application().classes());
     }
 
     @Produces
     @Singleton
     DeclaredValues declaredValues(Schema schema, Validator validator) {
-        RunningNode node = RaftConfigHolder.running();
-        return new DeclaredValues(schema, config(), node.recipe(), validator, node.application());
+        return new DeclaredValues(schema, config(), application().recipe(), validator, application().classes());
     }
 
     @Produces
     @Singleton
     PropertyUses uses() {
-        return RaftConfigHolder.running().uses();
+        return application().uses();
     }
 
     @Produces
     @Singleton
     OldValues oldValues() {
-        return RaftConfigHolder.running().oldValues();
+        return application().oldValues();
     }
 
     @Produces
     @Singleton
     LiveValues liveValues() {
-        return RaftConfigHolder.running().liveValues();
+        return application().liveValues();
     }
 
     @Produces
     @Singleton
     Shadows shadows() {
-        return RaftConfigHolder.running().shadows(config());
+        return application().shadows(config());
     }
 
     private static SmallRyeConfig config() {
@@ -110,7 +109,7 @@ public class RaftConfigProducers {
     @Singleton
     CallingThread callingThread() {
         RunningNode node = RaftConfigHolder.running();
-        return new QuarkusCallingThread(node.application(),
+        return new QuarkusCallingThread(application().classes(),
                 config().getOptionalValue("quarkus.application.name", String.class).orElse("application"), node.times());
     }
 
@@ -119,7 +118,8 @@ public class RaftConfigProducers {
     ConfigClient client(Node node, Schema schema, DeclaredValues values, Validator validator, CallingThread thread) {
         RunningNode running = RaftConfigHolder.running();
         Settings settings = running.settings();
-        NextStart start = running.nextStart(schema, values, new MappingValidator(() -> validator));
+        PropertyUses uses = uses();
+        NextStart start = application().nextStart(schema, values, new MappingValidator(() -> validator));
         WriteRules rules = new WriteRules(settings.writeLimits(), new ValueRules() {
             @Override
             public List<String> problems(String name, String value) {
@@ -148,17 +148,17 @@ public class RaftConfigProducers {
 
             @Override
             public @Nullable String whyUnused(String name) {
-                if (running.uses().effect(name) != Effect.UNUSED) {
+                if (uses.effect(name) != Effect.UNUSED) {
                     return null;
                 }
-                String nearest = running.uses().nearest(name);
+                String nearest = uses.nearest(name);
                 return "is not used by this application. "
                         + (nearest == null ? "Correct or remove it" : "Did you mean " + nearest + "?");
             }
 
             @Override
             public boolean needsRestart(String name) {
-                return running.uses().needsRestart(name);
+                return uses.needsRestart(name);
             }
         }, running.encryption());
         ConfigClient client = new ConfigClient(node, rules, thread, settings.mapping().limits().watches());
@@ -196,9 +196,9 @@ public class RaftConfigProducers {
     <T> LiveValue<T> liveValue(InjectionPoint point) {
         LiveValueSpec live = LiveValueSpec.of(point);
         RunningNode node = RaftConfigHolder.runningOrNull();
-        return (LiveValue<T>) (node == null || !node.hasConfiguration()
-                ? new LiveValueSpec.Lazy<>(() -> live.in(RaftConfigHolder.running()))
-                : live.in(node));
+        return (LiveValue<T>) (node == null || !node.application().hasConfiguration()
+                ? new LiveValueSpec.Lazy<>(() -> live.in(application()))
+                : live.in(node.application()));
     }
 
     @Produces
@@ -211,5 +211,9 @@ public class RaftConfigProducers {
     @ApplicationScoped
     ReactiveConfigStore reactiveStore(ConfigClient client) {
         return new UniConfigStore(client);
+    }
+
+    private static ServedApplication application() {
+        return RaftConfigHolder.running().application();
     }
 }

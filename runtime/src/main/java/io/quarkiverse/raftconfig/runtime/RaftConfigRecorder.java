@@ -44,13 +44,14 @@ public class RaftConfigRecorder {
     /** Recorded at run time init: from now on the application's configuration is complete. */
     public void configurationIsComplete() {
         // This thread has the right class loader. The thread that first uses a bean may have another one.
-        RaftConfigHolder.ifRunning(node -> node.configurationIsComplete(ConfigProvider.getConfig().unwrap(SmallRyeConfig.class),
+        RaftConfigHolder.ifRunning(node -> node.application().configurationIsComplete(
+                ConfigProvider.getConfig().unwrap(SmallRyeConfig.class),
                 Thread.currentThread().getContextClassLoader(), VALIDATOR));
     }
 
     /** Recorded after the configuration is complete: from now on, other nodes can ask this application about new values. */
     public void checksValues() {
-        RaftConfigHolder.ifRunning(node -> node.runs(ConfigProvider.getConfig().unwrap(SmallRyeConfig.class)));
+        RaftConfigHolder.ifRunning(node -> node.application().runs(ConfigProvider.getConfig().unwrap(SmallRyeConfig.class)));
     }
 
     /**
@@ -58,7 +59,8 @@ public class RaftConfigRecorder {
      * without a valid value.
      */
     public void liveValue(String name, String type, boolean mapping, String defaultValue) {
-        require(name, type, () -> RaftConfigHolder.ifRunning(new LiveValueSpec(name, type, mapping, defaultValue)::in));
+        LiveValueSpec live = new LiveValueSpec(name, type, mapping, defaultValue);
+        require(name, type, () -> RaftConfigHolder.ifRunning(node -> live.in(node.application())));
     }
 
     /** As {@link #liveValue}, for an application that was built without a node. */

@@ -64,8 +64,9 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
             node.nameRules().open(new DeclaredSettings(schema));
         }
         ConfigRecipe recipe = ConfigRecipe.of(builder);
-        node.isConfiguredWith(recipe, reads);
-        RaftConfigSource source = node.source(schema, notMapped(context, schema).and(name -> !recipe.ignores(name)),
+        node.application().isConfiguredWith(recipe, reads);
+        RaftConfigSource source = node.application().source(schema,
+                notMapped(context, schema).and(name -> !recipe.ignores(name)),
                 isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true));
         security.guardsAgainst(source);
         return List.of(source, source.lastValues());

@@ -15,6 +15,7 @@ public class WithoutReplicatedValuesInterceptor {
     @AroundInvoke
     Object aroundInvoke(InvocationContext method) throws Exception {
         RunningNode node = RaftConfigHolder.runningOrNull();
-        return node == null ? method.proceed() : node.withoutReplicatedValues(Unchecked.supplier(method::proceed));
+        return node == null ? method.proceed()
+                : node.application().withoutReplicatedValues(Unchecked.supplier(method::proceed));
     }
 }
