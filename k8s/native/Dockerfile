@@ -1,5 +1,5 @@
 # An image with the native executable of the application, and no JVM. The executable must be for Linux, and for a C library that
-# is not newer than that of this image. Quarkus' container build makes such a one. In the directory of the application:
+# is not newer than that of this image. Quarkus' container build creates such an executable. In the directory of the application:
 #   ./mvnw package -Dquarkus.native.enabled=true -Dquarkus.native.container-build=true
 #   docker build -f Dockerfile -t shop .
 FROM registry.access.redhat.com/ubi9/ubi-minimal:9.7

@@ -35,9 +35,11 @@ import io.quarkiverse.raftconfig.generation.Generation;
 import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.Schema;
+import io.quarkiverse.raftconfig.schema.SchemaText;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
 import io.quarkus.builder.BuildContext;
 import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
+import io.quarkus.deployment.builditem.nativeimage.NativeImageResourceBuildItem;
 import io.quarkus.deployment.builditem.nativeimage.ReflectiveClassBuildItem;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
@@ -53,7 +55,8 @@ class NativeImageProcessorTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
             .addBuildChainCustomizer(chain -> chain.addBuildStep(NativeImageProcessorTest::listRegistered)
-                    .consumes(ReflectiveClassBuildItem.class).produces(GeneratedResourceBuildItem.class).build());
+                    .consumes(ReflectiveClassBuildItem.class).consumes(NativeImageResourceBuildItem.class)
+                    .produces(GeneratedResourceBuildItem.class).build());
 
     @Inject
     Fields fields;
@@ -69,6 +72,8 @@ class NativeImageProcessorTest {
                 .flatMap(item -> item.getClassNames().stream().flatMap(name -> Stream.of(
                         item.isMethods() && item.isConstructors() ? name : "", item.isFields() ? "fields of " + name : "")))
                 .collect(Collectors.joining("\n"));
+        lines += build.consumeMulti(NativeImageResourceBuildItem.class).stream().flatMap(it -> it.getResources().stream())
+                .collect(Collectors.joining("\n", "\n", ""));
         build.produce(new GeneratedResourceBuildItem(REGISTERED, lines.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -105,15 +110,20 @@ class NativeImageProcessorTest {
     }
 
     @Test
-    void soAreTheMembersThatTheValidatorNeeds() throws Exception {
+    void theMembersThatTheValidatorNeedsAreRegistered() throws Exception {
         assertThat(registered()).contains("fields of " + Fields.class.getName(), "fields of " + Limits.class.getName())
                 .containsAll(names(Shop.class, Named.class, Listed.class, Fee.class,
                         Generation.CURRENT.implementation(Shop.class), Generation.CURRENT.implementation(Fee.class)));
     }
 
     @Test
-    void soAreTheTypesOfLiveValuesAndArrays() throws IOException {
+    void theTypesOfLiveValuesAndArraysAreRegistered() throws IOException {
         assertThat(registered()).containsAll(names(Optional.class, Set.class)).contains("java.time.Month[]");
+    }
+
+    @Test
+    void theSchemaIsRegistered() throws IOException {
+        assertThat(registered()).contains(SchemaText.RESOURCE);
     }
 
     private static List<String> names(Class<?>... classes) {

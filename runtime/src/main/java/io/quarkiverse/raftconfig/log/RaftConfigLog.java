@@ -539,4 +539,14 @@ public interface RaftConfigLog extends BasicLogger {
             + "or version may not know that, and then store and show the value in CLEAR TEXT. Add the name to "
             + "quarkus.raft-config.names.secret on all nodes. That setting replaces the default, so list your other secrets too.")
     void secretByTypeOnly(String names);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5335, value = "The checks of %s can't run: %s. Writes are accepted without them, so an invalid value can "
+            + "prevent a start. Report this as a bug, with your version of Quarkus.")
+    void extensionNotChecked(String checks, String failure);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5336, value = "A check of a write was skipped, because it fails without the write too: %s %s. Correct the "
+            + "values before the next start. If the application starts with them, report this as a bug.")
+    void failsAlready(String name, String problem);
 }

@@ -62,7 +62,7 @@ public final class CheckedTypes {
         };
     }
 
-    /** A native executable has no class files. It loads nothing, and finds the classes that its build has registered. */
+    /** A native executable has no class files. There {@code Class.forName} runs no code, and finds only registered classes. */
     private static boolean has(ClassLoader application, String name) {
         if (ImageMode.current() == ImageMode.JVM) {
             return application.getResource(name.replace('.', '/') + ".class") != null;

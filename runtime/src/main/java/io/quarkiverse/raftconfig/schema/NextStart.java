@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.name.LogLevel;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.state.ClearState;
@@ -78,8 +79,15 @@ public final class NextStart {
     public List<Violation> problems(List<Change> changes, ImaginedState before) {
         ImaginedState after = before.after(changes);
         return needs(changes, uses.readers()).stream().filter(it -> !it.problems(after, true).isEmpty())
-                .filter(it -> it.problems(before, false).isEmpty())
+                .filter(it -> isMet(it, before))
                 .flatMap(it -> it.problems(after, false).stream()).distinct().toList();
+    }
+
+    /** If it is not, the stored values are wrong already, or the check can't run here. A write may be a step of the repair. */
+    private static boolean isMet(Need need, ImaginedState before) {
+        List<Violation> problems = need.problems(before, false);
+        problems.stream().findFirst().ifPresent(it -> RaftConfigLog.LOG.failsAlready(it.name(), it.message()));
+        return problems.isEmpty();
     }
 
     private List<Need> needs(List<Change> changes, Readers readers) {

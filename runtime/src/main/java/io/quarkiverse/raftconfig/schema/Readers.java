@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.schema;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
@@ -97,9 +99,7 @@ public final class Readers {
         }
         if (!hasExtensions) {
             hasExtensions = true;
-            List<ExtensionStart> all = extensions.get();
-            steps = all.stream().flatMap(it -> it.steps().stream()).map(this::recorded).toList();
-            rules = all.stream().flatMap(it -> it.rules().stream()).toList();
+            recordExtensions();
         }
         for (String name = seen.nextNews(); name != null; name = seen.nextNews()) {
             References.Inputs its = add(name);
@@ -107,6 +107,22 @@ public final class Readers {
                 found.accept(name, its.all());
             }
         }
+    }
+
+    private void recordExtensions() {
+        List<RecordedStep> foundSteps = new ArrayList<>();
+        List<ExtensionStart.MappingRule<?>> foundRules = new ArrayList<>();
+        for (ExtensionStart extension : extensions.get()) {
+            try {
+                foundRules.addAll(extension.rules());
+                extension.steps().forEach(it -> foundSteps.add(recorded(it)));
+            } catch (RuntimeException | LinkageError e) {
+                // Its message may contain a value.
+                RaftConfigLog.LOG.extensionNotChecked(extension.getClass().getName(), e.getClass().getName());
+            }
+        }
+        steps = List.copyOf(foundSteps);
+        rules = List.copyOf(foundRules);
     }
 
     /** With wildcards, too: an interceptor that moves a prefix answers with a glob. */
