@@ -41,6 +41,7 @@ final class ColdStart {
             long begun = System.nanoTime();
             toLeader.write(0, "load.first", "1").toCompletableFuture().join();
             print(subject, "the first write takes " + Percentiles.millis(Duration.ofNanos(System.nanoTime() - begun)));
+            print(subject, "the leader at rest: " + atRest(leader));
             try (PacedWrites writes = PacedWrites.start(PER_SECOND, 1, toLeader::write)) {
                 print(subject, "seconds 0 to 10: " + paced(leader, writes));
                 Load.pause(WINDOW.multipliedBy(2));
@@ -48,6 +49,14 @@ final class ColdStart {
             }
             print(subject, "warm: " + Writers.run(Subject.CONNECTIONS, warmUp, WINDOW, toLeader::write));
         }
+    }
+
+    /** After the first write, so that the leader is established. */
+    private static String atRest(ProcessHandle leader) {
+        Duration cpu = cpu(leader);
+        Load.pause(WINDOW);
+        return String.format(Locale.ROOT, "%.1f %% of a core, %.0f MB resident",
+                100.0 * cpu(leader).minus(cpu).toNanos() / WINDOW.toNanos(), Gauge.residentBytes(leader) / 1e6);
     }
 
     private static String paced(ProcessHandle leader, PacedWrites writes) {

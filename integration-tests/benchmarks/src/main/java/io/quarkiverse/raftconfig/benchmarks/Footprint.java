@@ -80,7 +80,7 @@ final class Footprint {
             Replica replica = cluster.replicas().get(i);
             Gauge gauge = gauges.get(i);
             looks.add(new Look(replica.id(), writes.acknowledged(), Duration.ofNanos(System.nanoTime() - start),
-                    gauge.directoryBytes(), gauge.liveHeapBytes(), Gauge.residentBytes(replica)));
+                    gauge.directoryBytes(), gauge.liveHeapBytes(), Gauge.residentBytes(replica.handle())));
         }
     }
 

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.it.cluster.Percentiles;
  */
 final class Gaps implements AutoCloseable {
     private static final int PER_SECOND = 200;
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 5;
     private static final int TRIES_MAX = 100;
     /** So many that those which wait for a lost write are not missed: etcd answers it after seven seconds. */
     private static final int CONNECTIONS = PER_SECOND * 10;
@@ -31,6 +31,7 @@ final class Gaps implements AutoCloseable {
     private final PrintStream out;
     private final List<Integer> ready = new CopyOnWriteArrayList<>();
     private final Map<String, List<Duration>> gaps = new TreeMap<>();
+    private final List<Duration> starts = new ArrayList<>();
 
     Gaps(Subject subject, PrintStream out) {
         this.subject = subject;
@@ -58,6 +59,7 @@ final class Gaps implements AutoCloseable {
             }
             gaps.forEach((when, its) -> out.printf(Locale.ROOT, "%-12s longest gap, %s: %s%n", subject.name(), when,
                     new Percentiles(its)));
+            out.printf(Locale.ROOT, "%-12s a node is ready again after %s%n", subject.name(), new Percentiles(starts));
             out.printf(Locale.ROOT, "%-12s %d writes failed%n", subject.name(), writes.failed());
         }
     }
@@ -76,7 +78,9 @@ final class Gaps implements AutoCloseable {
     }
 
     private void start(int node) {
+        long begun = System.nanoTime();
         subject.start(node);
+        starts.add(Duration.ofNanos(System.nanoTime() - begun));
         ready.add(node);
         Load.pause(AFTERMATH);
     }

@@ -206,7 +206,7 @@ public final class Load {
             replica.awaitReady(Cluster.START_TIMEOUT);
             if (counts) {
                 times.add(Duration.ofNanos(System.nanoTime() - begun));
-                bytes += Gauge.residentBytes(replica);
+                bytes += Gauge.residentBytes(replica.handle());
             }
         }
 

@@ -5,26 +5,32 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.LoadedClasses;
 import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
-/** What packaged applications need until their first answer, each started in turn with the others, as a cluster of one. */
+/** What packaged applications need until they are ready, each started in turn with the others, as a cluster of one. */
 final class StartUp {
     private static final int RUNS = 8;
+    private static final int PROPERTIES = 500;
     private static final int PACKAGES_SHOWN = 12;
 
     private final Path directory;
     private final List<String> jvm;
     private final PrintStream out;
+    /** Each application keeps its data from start to start. */
+    private final Map<Path, Path> homes = new HashMap<>();
 
     /** One start. */
     private record Start(double seconds, double cpuSeconds, double residentMegabytes, double heapMegabytes) {
@@ -41,7 +47,7 @@ final class StartUp {
         List<List<String>> options = apps.stream().map(app -> Load.withArchive(app, directory, jvm)).toList();
         List<SortedMap<String, Integer>> classes = new ArrayList<>();
         for (Path app : apps) {
-            // This start also fills the page cache.
+            // This start also writes the data, and fills the page cache.
             classes.add(classes(app));
         }
         List<List<Start>> starts = apps.stream().<List<Start>> map(app -> new ArrayList<>()).toList();
@@ -53,7 +59,7 @@ final class StartUp {
         out.printf(Locale.ROOT, "medians of %d starts, and the difference to the first%n", RUNS);
         for (int i = 0; i < apps.size(); i++) {
             out.println(apps.get(i));
-            print("first answer, s", starts, i, Start::seconds);
+            print("ready, s", starts, i, Start::seconds);
             print("CPU until then, s", starts, i, Start::cpuSeconds);
             print("memory resident then, MB", starts, i, Start::residentMegabytes);
             print("live heap, MB", starts, i, Start::heapMegabytes);
@@ -71,15 +77,23 @@ final class StartUp {
     }
 
     private Start start(Path app, List<String> options) throws IOException {
-        Path home = Files.createTempDirectory(Files.createDirectories(directory), "start-up");
+        boolean isFirst = !homes.containsKey(app);
+        if (isFirst) {
+            homes.put(app, Files.createTempDirectory(Files.createDirectories(directory), "start-up"));
+        }
+        Path home = Objects.requireNonNull(homes.get(app));
         int port = Ports.free(1).get(0);
         try (var replica = new Replica("a", port, home, app.toAbsolutePath(), options, settings(port))) {
             long begun = System.nanoTime();
             replica.start();
-            replica.awaitServing(Cluster.START_TIMEOUT);
+            replica.awaitReady(Cluster.START_TIMEOUT);
             double seconds = (System.nanoTime() - begun) / 1e9;
             double cpuSeconds = replica.handle().info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
-            double residentMegabytes = Gauge.residentBytes(replica) / 1e6;
+            double residentMegabytes = Gauge.residentBytes(replica.handle()) / 1e6;
+            if (isFirst) {
+                // An application without the HTTP API rejects these writes, and has no data.
+                IntStream.range(0, PROPERTIES).forEach(it -> replica.put("load." + it, "x".repeat(100)));
+            }
             if (Replica.isExecutable(app)) {
                 return new Start(seconds, cpuSeconds, residentMegabytes, Double.NaN);
             }

@@ -78,7 +78,7 @@ final class WatchLoad {
                 stretch = stretch(duration, writes);
             }
             long heapBusy = gauge.liveHeapBytes();
-            long resident = Gauge.residentBytes(watched);
+            long resident = Gauge.residentBytes(watched.handle());
             vertx.close().toCompletionStage().toCompletableFuture().join();
             report(stretch);
             out.printf(Locale.ROOT, "live heap of the replica: %.1f MB, %.1f MB with %d watches, %.1f MB after so many events; "
