@@ -30,6 +30,7 @@
         <cluster.app>${project.basedir}/../app/target/quarkus-app/quarkus-run.jar</cluster.app>
         <!-- If it is set, replicas run this native executable of the same application instead. -->
         <cluster.executable/>
+        <cluster.orders-app>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</cluster.orders-app>
         <cluster.app-for-archive>${project.basedir}/../app/target/app-for-archive/quarkus-run.jar</cluster.app-for-archive>
         <cluster.next-version>${project.basedir}/../app/target/next-version/quarkus-run.jar</cluster.next-version>
     </properties>
@@ -214,6 +215,7 @@
             </activation>
             <properties>
                 <cluster.executable>${project.basedir}/../app/target/shop-runner</cluster.executable>
+                <cluster.orders-app>${project.basedir}/../orders/target/orders-runner</cluster.orders-app>
             </properties>
         </profile>
         <profile>
@@ -346,7 +348,7 @@
                         <artifactId>maven-failsafe-plugin</artifactId>
                         <configuration>
                             <systemPropertyVariables>
-                                <cluster.orders>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</cluster.orders>
+                                <cluster.orders>${cluster.orders-app}</cluster.orders>
                             </systemPropertyVariables>
                         </configuration>
                     </plugin>

@@ -35,7 +35,8 @@ public final class Replica implements AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
     /** Whether one that starts {@linkplain #giveWay gives way} until {@link #awaitReady} has seen it ready; needs root. */
     private static final boolean STARTS_GIVE_WAY = Boolean.getBoolean("cluster.starts-give-way");
-    private static final Predicate<String> ALSO_OF_EXECUTABLES = Pattern.compile("-D|-Xm|-XX:\\+ExitOnOutOfMemoryError")
+    private static final Predicate<String> ALSO_OF_EXECUTABLES = Pattern
+            .compile("-D|-Xm|-XX:\\+(ExitOnOutOfMemoryError|PrintGC)")
             .asPredicate();
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)

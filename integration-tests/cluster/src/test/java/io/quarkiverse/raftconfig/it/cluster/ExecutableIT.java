@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -161,6 +163,33 @@ class ExecutableIT {
             survivor.awaitReady(Cluster.START_TIMEOUT);
             at(survivor).get(API + "status").then().body("membership.voters.size()", is(1));
             assertThat(readLinearizable(survivor, "shop.banner")).isEqualTo("what is left");
+        }
+    }
+
+    @Test
+    void collectionsOfAFullStoreCauseNoElection(@TempDir Path directory) {
+        // given the heap of k8s/native, and nearly as much state as the default limits allow
+        try (Cluster full = Cluster.of(app(), directory, List.of("-Xmx256m", "-XX:+PrintGC"), 3)) {
+            full.start();
+            Replica leader = full.awaitLeader(Cluster.START_TIMEOUT);
+            long term = leader.status().json().get("term").asLong();
+
+            // when all of it is written five times
+            for (int round = 0; round < 5; round++) {
+                String value = String.valueOf(round).repeat(1_600);
+                for (int hundred = 0; hundred < 99; hundred++) {
+                    Map<String, String> values = IntStream.range(100 * hundred, 100 * hundred + 100).boxed()
+                            .collect(Collectors.toMap(it -> "full." + it, it -> value));
+                    at(leader).contentType("application/merge-patch+json").header("If-Match", "*").body(values)
+                            .patch(API + "properties").then().statusCode(200);
+                }
+            }
+
+            // then each node has collected its whole heap, and the term is the same
+            for (Replica replica : full.replicas()) {
+                assertThat(replica.log()).content().contains("Full GC");
+                assertThat(replica.status().json().get("term").asLong()).isEqualTo(term);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.restassured.http.ContentType;
 
 /**
  * Three replicas and a follower with a {@code @ConfigScoped} bean whose constructor throws, hangs or is slow, and with a REST
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.Test;
 class LiveIT {
     private static final String OPENING = "drawer.opening";
     private static final String BANK = "quarkus.rest-client.bank.url";
+    private static final String SIGN = "door.sign";
     private static final String THROWS = "-1s";
     private static final String HANGS = "1h";
 
@@ -36,12 +41,15 @@ class LiveIT {
     private final Followers followers = new Followers(cluster, directory(LiveIT.class), Cluster.SMALL_JVM);
     private final List<Replica> all = new ArrayList<>(cluster.replicas());
     private final Replica writer = all.get(0);
+    private final String key = Cluster.secret();
 
     @BeforeEach
     void start() {
+        cluster.replicas().forEach(this::encryptsTheSign);
         cluster.start();
         Replica follower = followers.make("follower");
         follower.useApp(app);
+        encryptsTheSign(follower);
         follower.start();
         follower.awaitReady(Cluster.START_TIMEOUT);
         all.add(follower);
@@ -109,6 +117,39 @@ class LiveIT {
             assertThat(harmed).hasSize(1);
             await().atMost(Cluster.START_TIMEOUT).until(() -> failing().isEmpty());
         }
+    }
+
+    @Test
+    void anEncryptedSecretAndARestoredBackupReachTheBeans(@TempDir Path directory) {
+        // given a secret that each bean has, a size of the pool, and a backup that does not show the secret
+        Api.write(writer, SIGN, "only for members");
+        Api.write(writer, "quarkus.datasource.jdbc.max-size", "6");
+        all.forEach(it -> awaitProbe(it, "bean", "only for members"));
+        byte[] backup = Api.at(writer).get("/raft-config/v1/backup").then().statusCode(200).extract().asByteArray();
+        assertThat(backup).asString(StandardCharsets.ISO_8859_1).contains(SIGN).doesNotContain("only for members");
+
+        try (Cluster other = Cluster.of(app, directory, Cluster.SMALL_JVM, 1)) {
+            // when it is restored into a running application
+            Replica restored = other.replicas().get(0);
+            encryptsTheSign(restored);
+            other.start();
+            awaitProbe(restored, "bean", "Hello");
+            Api.at(restored).contentType(ContentType.BINARY).body(backup).post("/raft-config/v1/restore").then()
+                    .statusCode(200);
+
+            // then its bean and its pool follow
+            awaitProbe(restored, "bean", "only for members");
+            awaitProbe(restored, "pool", "6");
+        }
+    }
+
+    private void encryptsTheSign(Replica replica) {
+        replica.set("quarkus.raft-config.names.secret", SIGN);
+        replica.set("quarkus.raft-config.secrets.key", key);
+    }
+
+    private static void awaitProbe(Replica replica, String probe, String value) {
+        await().atMost(Cluster.START_TIMEOUT).until(() -> replica.get("/probes/" + probe).body(), value::equals);
     }
 
     private List<Replica> failing() {
