@@ -93,10 +93,12 @@ public final class DriftSearch {
     private List<Drift> removed(List<String> absent) {
         List<Drift> found = new ArrayList<>();
         long unexplained = lost;
+        // Otherwise the last import has accepted the removals before it, and a file that has such a name adds it on purpose.
+        boolean hasEarlierRemovals = marks.last == null || lost > 0;
         for (String name : absent) {
             Revision removal = lastChanges.get(name);
             boolean isSinceBase = base.get(name).isPresent();
-            if (removal != null && !marks.source.hasMarked(removal.comment()) && (isSinceBase || lost > 0)) {
+            if (removal != null && !marks.source.hasMarked(removal.comment()) && (isSinceBase || hasEarlierRemovals)) {
                 found.add(new Drift(name, Drift.Kind.REMOVED,
                         new Drift.Author(removal.revision(), removal.by(), removal.at(), removal.comment())));
                 unexplained -= isSinceBase ? 0 : 1;

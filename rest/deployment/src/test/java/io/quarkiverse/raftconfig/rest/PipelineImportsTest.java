@@ -27,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.ConfigStore;
@@ -165,6 +167,45 @@ class PipelineImportsTest {
         fromGit("shop.a=1", "").statusCode(409);
         fromGit("shop.a=9", "").statusCode(200);
         send("ci", "shop.a=1", "source=acme/config2").statusCode(409).body("drift[0].comment", containsString("acme/config "));
+    }
+
+    @Test
+    void theFirstImportDoesNotTakeBackARemoval() {
+        // given a property that somebody has removed after the file was exported
+        store.apply(Changes.put(Map.of("shop.a", "1", "shop.b", "2")));
+        by("ann").delete(API + "properties/shop.b?comment=Broken").then().statusCode(200);
+        String file = "shop.a=1\nshop.b=2\nshop.c=3";
+
+        // then the first import reports it, but not a new property
+        fromGit(file, "").statusCode(409).body("drift.name", contains("shop.b")).body("drift.comment", contains("Broken"));
+
+        // and so does the next one, if the first has kept the removal
+        fromGit(file, "drift=keep").statusCode(200).body("changes.name", contains("shop.c"));
+        fromGit(file, "").statusCode(409).body("drift.name", contains("shop.b"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "reject", "keep" })
+    void aRemovalIsStillReportedAfterAnImportThatHasSkippedTheProperty(String drift) {
+        // given a removal by hand
+        fromGit("shop.a=1\nshop.b=2", "").statusCode(200);
+        store.delete("shop.b");
+
+        // when an import leaves that property out
+        fromGit("shop.a=2\nshop.b=${B}", "skip=refused&drift=" + drift).statusCode(200)
+                .body("changes.name", contains("shop.a")).body("drift.name", contains("shop.b"));
+
+        // then the corrected file does not bring it back, with or without the history
+        fromGit("shop.a=2\nshop.b=2", "").statusCode(409).body("drift.kind", contains("REMOVED"));
+        cutHistory();
+        fromGit("shop.a=2\nshop.b=2", "").statusCode(409).body("drift.kind", contains("UNKNOWN"));
+    }
+
+    @Test
+    void aSkippedPropertyThatNobodyHasRemovedIsNoDrift() {
+        fromGit("shop.a=1\nshop.b=${B}", "skip=refused").statusCode(200);
+        cutHistory();
+        fromGit("shop.a=1\nshop.b=2", "").statusCode(200).body("changes.name", contains("shop.b"));
     }
 
     @Test

@@ -48,24 +48,27 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         ImportSource source = options.source();
         SourceMarks marks = source == null ? null : new SourceMarks(source, state.asOf(revision), rules.names());
 
-        List<Drift> drift = new ArrayList<>();
+        boolean overwrites = !options.keepsDrift() && options.guards().source() == null;
+        List<Drift> kept = new ArrayList<>();
         FileChanges possible = FileChanges.of(file, table, rules, untried(file, state, rules), differences -> {
-            if (marks != null && options.keepsDrift()) {
-                drift.addAll(new DriftSearch(marks).overwrittenBy(differences));
+            if (marks != null && !overwrites) {
+                kept.addAll(new DriftSearch(marks).overwrittenBy(differences));
             }
-            return drift.stream().map(Drift::name).collect(Collectors.toSet());
+            return options.keepsDrift() ? kept.stream().map(Drift::name).collect(Collectors.toSet()) : Set.of();
         });
         FileChanges found = options.skipsRefused() ? possible.withoutHalves(client, uses) : possible;
         found.requireValues(file, secrets);
         List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), found.changes());
         if (marks == null) {
-            return new ImportDraft(file, table, found, List.of(), file.request().comment(), drift, missing);
+            return new ImportDraft(file, table, found, List.of(), file.request().comment(), List.of(), missing);
         }
-        SourceMarks.Marked marked = marks.mark(found.changes(), sameValues(file, secrets, rules), drift,
+        // An import also keeps the drift of a property that it skips, and the next import must find it again.
+        Set<String> written = found.changes().stream().map(Change::name).collect(Collectors.toSet());
+        kept.removeIf(it -> written.contains(it.name()));
+        SourceMarks.Marked marked = marks.mark(found.changes(), sameValues(file, secrets, rules), kept,
                 file.request().comment());
-        boolean overwrites = !options.keepsDrift() && options.guards().source() == null;
         return new ImportDraft(file, table, found, marked.confirmed(), marked.comment(),
-                overwrites ? new DriftSearch(marks).overwrittenBy(found.changes()) : drift, missing);
+                overwrites ? new DriftSearch(marks).overwrittenBy(found.changes()) : kept, missing);
     }
 
     /** For a repeated import without the properties from before, so that the whole file counts as different. */

@@ -29,6 +29,7 @@ class GitPageIT {
             .toList();
     private static final Replica STAGING = CLUSTERS.get(0).replicas().get(0);
     private static final Replica PRODUCTION = CLUSTERS.get(1).replicas().get(0);
+    private static final int HISTORY = 10;
 
     private final Path repository;
 
@@ -50,6 +51,7 @@ class GitPageIT {
 
     @BeforeAll
     static void start() {
+        PRODUCTION.set("quarkus.raft-config.history.revisions", String.valueOf(HISTORY));
         STAGING.start();
         PRODUCTION.start();
         CLUSTERS.forEach(Cluster::start);
@@ -64,11 +66,13 @@ class GitPageIT {
     @BeforeEach
     void setUp() throws Exception {
         for (Replica cluster : List.of(STAGING, PRODUCTION)) {
-            for (String name : values(cluster).keySet()) {
-                assertThat(cluster.ask(Cluster.START_TIMEOUT, "DELETE", API + "/properties/" + name, null).status())
-                        .isEqualTo(200);
-            }
+            values(cluster).keySet().forEach(name -> remove(cluster, name));
         }
+        // The first import into production would report these removals while the history has them.
+        for (int i = 0; i < HISTORY; i++) {
+            Api.write(PRODUCTION, "filler", "1");
+        }
+        remove(PRODUCTION, "filler");
         Api.write(STAGING, "shop.discount-percent", "10");
         // Each test has sources of its own.
         Files.writeString(repository.resolve("import.sh"),
@@ -247,6 +251,10 @@ class GitPageIT {
         cluster.get(API + "/properties").json().path("properties")
                 .forEach(it -> values.put(it.path("name").asText(), it.path("value").asText()));
         return values;
+    }
+
+    private static void remove(Replica cluster, String name) {
+        assertThat(cluster.ask(Cluster.START_TIMEOUT, "DELETE", API + "/properties/" + name, null).status()).isEqualTo(200);
     }
 
     private static long revision(Replica cluster) {
