@@ -195,6 +195,7 @@ class HarmfulImportsTest {
             "yaml; db: prod~---~spring.config.activate.on-profile: dev | qa~db: mine; %dev.db %qa.db",
             "yaml; db: prod~---~spring: {config.activate.onProfile: [dev, qa]}~db: mine; %dev.db %qa.db",
             "yaml; spring: {profiles: dev}~db: mine~---~db: prod; %dev.db",
+            "yaml; db: prod~---~spring.config.activate.on-profile: dev,qa~'%dev': {db: mine}; %dev.db",
             "properties; db=prod~#---~spring.config.activate.on-profile=dev,qa~db=mine; %dev.db %qa.db" })
     void aDocumentOfSpringIsOnlyForItsProfiles(String format, String lines, String names) {
         file(format, lines.replace('~', '\n')).post(IMPORT + "?mode=replace").then().statusCode(200);
@@ -203,6 +204,35 @@ class HarmfulImportsTest {
         assertThat(values.remove("db")).isEqualTo("prod");
         assertThat(values.remove("shop.token")).isEqualTo("canary");
         assertThat(values).containsOnlyKeys(names.split(" ")).doesNotContainValue("prod");
+    }
+
+    @Test
+    void aLaterDocumentOfSpringOverridesAnEarlierOneForAProfile() {
+        file("yaml", """
+                spring.config.activate.on-profile: dev,qa
+                db: mine
+                hosts: [a, b]
+                ports: [1, 2]
+                ---
+                db: prod
+                hosts: [c]
+                ---
+                spring.config.activate.on-profile: qa
+                ports: [3]
+                """).post(IMPORT + "?mode=replace").then().statusCode(200);
+
+        assertThat(values(store)).isEqualTo(Map.of("db", "prod", "hosts[0]", "c", "%dev.ports[0]", "1", "%dev.ports[1]", "2",
+                "%qa.ports[0]", "3", "shop.token", "canary"));
+    }
+
+    @Test
+    void aNameInADocumentOfSpringMayOnlyHaveAProfileOfThatDocument() {
+        String document = "spring.config.activate.on-profile=dev\n";
+
+        file("properties", document + "%prod.db=other").post(IMPORT).then().statusCode(400);
+        file("properties", document + "%dev.db=mine\ndb=weaker").post(IMPORT).then().statusCode(200);
+
+        assertThat(values(store)).containsEntry("%dev.db", "mine").hasSize(STORED.size() + 1);
     }
 
     @Test

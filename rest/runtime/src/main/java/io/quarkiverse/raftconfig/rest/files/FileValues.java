@@ -2,8 +2,8 @@ package io.quarkiverse.raftconfig.rest.files;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,10 +22,11 @@ public final class FileValues {
     /** The minimum size that a name or value counts for, because it needs more memory than its text. */
     private static final int EACH_BYTES = 32;
 
-    private final SortedMap<String, @Nullable String> byName = new TreeMap<>();
-    private final SortedMap<String, @Nullable String> ofSeveralProfiles = new TreeMap<>();
+    private final NavigableMap<String, @Nullable String> byName = new TreeMap<>();
+    private final NavigableMap<String, @Nullable String> ofSeveralProfiles = new TreeMap<>();
     /** The current document. Its condition may come last. */
     private final Map<String, @Nullable String> document = new LinkedHashMap<>();
+    private final SpringDocuments spring = new SpringDocuments();
     private final long charactersMax;
     private long charactersOfDocument;
     private long characters;
@@ -71,12 +72,7 @@ public final class FileValues {
 
     /** Values count only after this. */
     void endDocument() {
-        List<String> profiles = SpringDocuments.removeCondition(document);
-        if (profiles.isEmpty()) {
-            hasDocumentForAll |= !document.isEmpty();
-            document.forEach(this::keep);
-        }
-        profiles.forEach(profile -> document.forEach((name, value) -> keep(Name.withProfile(profile, name), value)));
+        hasDocumentForAll |= spring.read(document, this::keep, byName::remove);
         document.clear();
         charactersOfDocument = 0;
     }

@@ -1,9 +1,16 @@
 package io.quarkiverse.raftconfig.rest.files;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -12,26 +19,95 @@ import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
-/** In a file of Spring Boot, a document can be for some profiles only. Its values must not reach the others (ADR 0072). */
+/**
+ * The documents of one file. In a file of Spring Boot, a document can be for some profiles only. Its values must not reach the
+ * others, and a later document overrides them (ADR 0072).
+ */
 final class SpringDocuments {
-    /** The second name is that of Spring Boot before 2.4. */
-    private static final Pattern PROFILES = Pattern
-            .compile("spring\\.(config\\.activate\\.on[-_]?profile|profiles)(\\[\\d+])?");
+    private static final Pattern PROFILES = Pattern.compile("spring\\.config\\.activate\\.on[-_]?profile(\\[\\d+])?");
+    private static final Pattern PROFILES_BEFORE_2_4 = Pattern.compile("spring\\.profiles(\\[\\d+])?");
     private static final String CONDITION = "spring.config.activate.";
     private static final Pattern OR = Pattern.compile("[,|]");
     private static final Pattern PROFILE = Pattern.compile("[\\w-]+");
 
-    private SpringDocuments() {
+    /** The names that a later document can override: by {@link #setting}, then by profile. */
+    private final Map<String, Map<String, List<String>>> overridable = new HashMap<>();
+
+    /**
+     * @param profiles empty for all
+     * @param yieldsToLater false for Spring Boot before 2.4, where a document for a profile wins wherever it is
+     */
+    private record Condition(Set<String> profiles, boolean yieldsToLater) {
     }
 
     /**
-     * Removes the condition from the values of a document.
+     * Reads the next document.
      *
-     * @return the profiles for which the other values are; empty for all
-     * @throws Problem if names with a profile can't express the condition
+     * @param add gets its values, with the profiles of the document in their names
+     * @param remove gets the names from earlier documents that this one overrides
+     * @return whether it has values for all profiles
+     * @throws Problem if names with a profile can't express its condition
      */
-    static List<String> removeCondition(Map<String, @Nullable String> document) {
-        List<String> profiles = new ArrayList<>();
+    boolean read(Map<String, @Nullable String> document, BiConsumer<String, @Nullable String> add, Consumer<String> remove) {
+        Condition condition = removeCondition(document);
+        document.forEach((name, value) -> {
+            if (value != null) {
+                removeOverridden(name, condition.profiles(), remove);
+            }
+        });
+        if (condition.profiles().isEmpty()) {
+            document.forEach(add);
+            return !document.isEmpty();
+        }
+        Map<String, @Nullable String> withOwnProfile = removeWithOwnProfile(document, condition.profiles());
+        condition.profiles().forEach(profile -> document.forEach((name, value) -> {
+            String withProfile = Name.withProfile(profile, name);
+            add.accept(withProfile, value);
+            if (condition.yieldsToLater()) {
+                overridable.computeIfAbsent(setting(name), it -> new HashMap<>())
+                        .computeIfAbsent(profile, it -> new ArrayList<>()).add(withProfile);
+            }
+        }));
+        // They come last, because a name with a profile overrides the one without.
+        withOwnProfile.forEach(add);
+        return false;
+    }
+
+    private void removeOverridden(String name, Set<String> profiles, Consumer<String> remove) {
+        Map<String, List<String>> earlier = overridable.isEmpty() ? null : overridable.get(setting(name));
+        if (earlier != null) {
+            List.copyOf(profiles.isEmpty() ? earlier.keySet() : profiles).stream().map(earlier::remove)
+                    .filter(Objects::nonNull).flatMap(List::stream).forEach(remove);
+        }
+    }
+
+    /** Such as {@code %dev.a} in a document for {@code dev}. No name can express that two profiles must be active. */
+    private static Map<String, @Nullable String> removeWithOwnProfile(Map<String, @Nullable String> document,
+            Set<String> profiles) {
+        Map<String, @Nullable String> found = new LinkedHashMap<>();
+        document.forEach((name, value) -> {
+            String own = Name.of(name).profile();
+            if (own != null) {
+                if (!OR.splitAsStream(own).map(String::strip).allMatch(profiles::contains)) {
+                    throw Problem.invalid(Checks.printable(name),
+                            "has a profile that its document does not have. Move it to a document without a condition");
+                }
+                found.put(name, value);
+            }
+        });
+        document.keySet().removeAll(found.keySet());
+        return found;
+    }
+
+    /** Spring overrides a list as a whole. */
+    private static String setting(String name) {
+        List<String> lists = Name.of(name).listsAround();
+        return lists.isEmpty() ? name : lists.get(0);
+    }
+
+    private static Condition removeCondition(Map<String, @Nullable String> document) {
+        Set<String> profiles = new LinkedHashSet<>();
+        boolean yieldsToLater = false;
         for (Iterator<Map.Entry<String, @Nullable String>> all = document.entrySet().iterator(); all.hasNext();) {
             Map.Entry<String, @Nullable String> entry = all.next();
             String name = entry.getKey();
@@ -40,14 +116,15 @@ final class SpringDocuments {
                 continue;
             }
             String bare = Name.of(name).bare();
-            if (PROFILES.matcher(bare).matches()) {
+            if (PROFILES.matcher(bare).matches() || PROFILES_BEFORE_2_4.matcher(bare).matches()) {
                 OR.splitAsStream(value).forEach(it -> profiles.add(profile(name, it.strip())));
+                yieldsToLater |= bare.startsWith(CONDITION);
                 all.remove();
             } else if (bare.startsWith(CONDITION)) {
                 throw unsupported(name);
             }
         }
-        return profiles;
+        return new Condition(profiles, yieldsToLater);
     }
 
     private static String profile(String name, String text) {
