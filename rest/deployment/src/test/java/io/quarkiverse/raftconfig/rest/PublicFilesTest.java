@@ -46,7 +46,7 @@ class PublicFilesTest {
         try (Stream<Path> all = Files.walk(Path.of(System.getProperty("raft.public-files")))) {
             files = all.filter(it -> it.toString().matches(".*\\.(properties|ya?ml)")).sorted().toList();
         }
-        assertThat(files).isNotEmpty();
+        int checked = 0;
         for (Path file : files) {
             // given an empty store
             removeAll();
@@ -70,9 +70,11 @@ class PublicFilesTest {
             List<Map<String, Object>> properties = effective();
             assertThat(properties).as(file.toString()).hasSameSizeAs(imported.getList("changes"));
             properties.forEach(it -> assertAgrees(file, it));
+            checked += properties.size();
             System.out.printf("%s: %d properties imported, %d skipped%n", file, properties.size(),
                     imported.getList("skipped").size());
         }
+        assertThat(checked).as("properties imported from %d files", files.size()).isPositive();
     }
 
     private void assertAgrees(Path file, Map<String, Object> property) {
