@@ -903,7 +903,8 @@ paths:
         - name: source
           in: query
           description: >-
-            Where the file comes from, such as a repository and a path: the same for all of its versions, without blanks. The history shows it before the `comment`, which is then limited to 600 characters. See `drift`.
+            Where the file comes from, such as a repository and a path, without spaces. Use the same source for all versions of the file.
+            The history shows it before the `comment`, which is then limited to 600 characters. See `drift`.
           schema: {type: string, maxLength: 200}
         - name: commit
           in: query
@@ -996,14 +997,14 @@ paths:
       operationId: raftConfigSpring
       summary: Read properties as from a configuration server of Spring
       description: >-
-        Clients send this request themselves: their address of the server is that of this API, followed by `/spring`. The caller needs
+        Clients send this request themselves. Give them the address of this API, followed by `/spring`, as their server. The caller needs
         the right to read all properties. Secrets are left out. Without a leader, the response has the last known values of this node.
 
 
         With the `Accept` of Spring Boot, `application/vnd.spring-cloud.config-server.v2+json`, the keys of maps are as Spring reads them:
         `fees[a.b]` for `fees."a.b"`. Each source has its lists whole, and numbered from 0. With `application/json`, names are as they are
-        stored, and `$$` and `\$` have the backslashes that Quarkus removes again. The files of Spring's server, such as
-        `orders-prod.yml`, are not found.
+        stored, and `$$` and `\$` have the backslashes that Quarkus removes again. A request for a file, such as
+        `orders-prod.yml`, returns 404.
       parameters:
         - $ref: '#/components/parameters/RaftConfigApplication'
         - $ref: '#/components/parameters/RaftConfigProfiles'
@@ -1027,7 +1028,7 @@ paths:
       operationId: raftConfigSpringBelow
       summary: Read properties with a prefix as from a configuration server of Spring
       description: >-
-        As without a label, but only names that begin with it. The caller needs the right to read all names with this prefix, also with
+        Returns only the names that begin with the label. The caller needs the right to read all names with this prefix, also with
         the profiles in front, such as `%prod.orders.`.
       parameters:
         - $ref: '#/components/parameters/RaftConfigApplication'
