@@ -228,6 +228,54 @@ class ConsoleHistoryIT {
     }
 
     @Test
+    void aReplaceRemovesNoMoreThanTheUserAllows() {
+        // given a file that would remove two properties
+        CONSOLE.nodes().put("alice", "limit.one", "1");
+        CONSOLE.nodes().put("alice", "limit.two", "2");
+        Visitor alice = CONSOLE.visitor("alice");
+        alice.go("Files");
+        drop(alice, "limit.properties", "limit.three=3\n");
+        enter(alice, "Only names below", "limit.");
+        alice.page().getByLabel("Remove the properties that the file does not have").check();
+
+        // when a user allows one removal, then the file can't be imported
+        enter(alice, "Remove at most", "1");
+        alice.sees("The limit is 1, but the import would remove 2: limit.one, limit.two");
+        assertThat(alice.button("Import 3 changes")).hasCount(0);
+
+        // until she allows two
+        enter(alice, "Remove at most", "2");
+        assertThat(alice.button("Import 3 changes")).isEnabled();
+    }
+
+    @Test
+    void anImportFromASourceShowsWhatOthersHaveChanged() {
+        // given an import by a pipeline, and then a fix by hand
+        Nodes nodes = CONSOLE.nodes();
+        nodes.request(nodes.any(), "POST", "import?source=acme/config", "git.a=1\ngit.b=1", "If-Match", "*");
+        nodes.put("bob", "git.a", "9");
+        Visitor alice = CONSOLE.visitor("alice");
+        alice.go("Files");
+
+        // when a user imports the next version from that source, then the fix is shown, and left out
+        drop(alice, "git.properties", "git.a=1\ngit.b=2\n");
+        enter(alice, "Source", "acme/config");
+        enter(alice, "Commit", "3f2a1b9");
+        alice.sees("Changes by others that stay");
+        alice.sees("git.a Changed by bob");
+        assertThat(alice.button("Import 1 change")).isVisible();
+
+        // when she overwrites it, then the history has the source and the commit
+        alice.page().getByLabel("Overwrite what others have changed").check();
+        alice.sees("Changes by others that will be overwritten");
+        alice.button("Import 2 changes").click();
+        alice.sees("Saved as revision");
+        alice.go("History");
+        assertThat(newest(alice)).containsText("imported from acme/config at 3f2a1b9");
+        assertThat(newest(alice)).containsText("9 → 1");
+    }
+
+    @Test
     void eachFileIsImportedWithItsOwnOptions() {
         // given a user who has looked at what a file would remove
         CONSOLE.nodes().put("alice", "option.kept", "yes");
@@ -269,6 +317,12 @@ class ConsoleHistoryIT {
     private static void drop(Visitor visitor, String name, String text) {
         visitor.page().locator("input[type=file]").first()
                 .setInputFiles(new FilePayload(name, "", text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static void enter(Visitor visitor, String label, String text) {
+        Locator field = visitor.page().getByLabel(label);
+        field.fill(text);
+        field.blur();
     }
 
     private static Locator newest(Visitor visitor) {

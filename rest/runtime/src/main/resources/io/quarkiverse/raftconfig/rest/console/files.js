@@ -3,14 +3,15 @@ import { Problem } from './api.js';
 import { now } from './clock.js';
 import { formatOf, lineHint } from './formats.js';
 import { Part } from './part.js';
-import { changeList, problem, time, whyField } from './parts.js';
+import { changeList, person, problem, time, whyField } from './parts.js';
 import { importProblem, worded } from './problems.js';
 import { t } from './texts.js';
+import { visible } from './visible.js';
 
 /** @type {Record<string, string>} */
 const FORMATS = { properties: 'text/plain', yaml: 'application/yaml', json: 'application/json' };
 
-const OPTIONS = /** @type {const} */ (['replace', 'skip', 'keepSecrets', 'keepLogLevels', 'rejectUnused']);
+const OPTIONS = /** @type {const} */ (['skip', 'keepSecrets', 'keepLogLevels', 'rejectUnused']);
 
 /** Otherwise nothing happens if the same file is chosen again, after it was corrected. */
 const forget = (/** @type {any} */ event) => (event.target.value = '');
@@ -22,14 +23,38 @@ const forget = (/** @type {any} */ event) => (event.target.value = '');
  * @property {string} [comment] why it is imported
  * @property {string} [prefix] of the names that it may change
  * @property {boolean} [replace]
+ * @property {string} [maxRemovals] only counts with `replace`
+ * @property {string} [source] as in the imports of a pipeline
+ * @property {string} [commit] only counts with `source`
+ * @property {boolean} [overwrite] what others have changed since the last import from the source
  * @property {boolean} [skip]
  * @property {boolean} [keepSecrets]
  * @property {boolean} [keepLogLevels]
  * @property {boolean} [rejectUnused]
- * @property {{ changes: import('./parts.js').Change[], skipped?: any[], missingSecrets?: string[] }} [preview]
+ * @property {Preview} [preview]
  * @property {string} [eTag] the state that the preview is based on
  * @property {string} [problem]
+ *
+ * @typedef {object} Preview
+ * @property {import('./parts.js').Change[]} changes
+ * @property {any[]} [skipped]
+ * @property {string[]} [missingSecrets]
+ * @property {Drift[]} [drift]
+ *
+ * @typedef {object} Drift what somebody else has done to a property that the file would change
+ * @property {string} name
+ * @property {'WRITTEN' | 'REMOVED' | 'PLANNED' | 'UNKNOWN'} kind
+ * @property {string} [by]
+ * @property {string | null} [comment]
  */
+
+/** @param {Drift} drift */
+function driftLine({ name, kind, by = '', comment }) {
+    return html`<li>
+        <code translate="no">${name}</code> ${t(`drift.${kind}`, { by: person(by) })}
+        ${comment ? html`<q>${visible(comment)}</q>` : nothing}
+    </li>`;
+}
 
 /** Imports properties from a file, after a look at the differences, and exports them. */
 export class Files extends Part {
@@ -73,17 +98,19 @@ export class Files extends Part {
      * @param {Import} wanted
      * @param {boolean} dryRun
      */
-    async #send({ file, format = '', prefix, comment, eTag = '', ...options }, dryRun) {
+    async #send({ file, format = '', prefix, source, commit, comment, eTag = '', ...options }, dryRun) {
         const query = {
             format,
             dryRun,
             prefix,
             comment,
             mode: options.replace ? 'replace' : 'merge',
+            maxRemovals: options.replace ? options.maxRemovals : '',
             skip: options.skip ? 'refused' : '',
             secrets: options.keepSecrets ? 'missing' : '',
             logLevels: options.keepLogLevels ? 'keep' : '',
             unused: options.rejectUnused ? 'reject' : '',
+            ...(source && { source, commit, drift: options.overwrite ? 'overwrite' : 'keep' }),
         };
         const headers = { 'If-Match': eTag, 'Content-Type': FORMATS[format] };
         return this.app.api.ask('POST', 'import', { query, headers, body: file });
@@ -204,47 +231,67 @@ export class Files extends Part {
     #importing() {
         const wanted = this.#import;
         const choose = (/** @type {any} */ event) => this.read(event.target.files[0]);
-        const option = (/** @type {Import} */ { file, ...options }, /** @type {(typeof OPTIONS)[number]} */ name) =>
-            html`<p>
-                <label>
-                    <input
-                        type="checkbox"
-                        .checked=${Boolean(options[name])}
-                        @change=${(/** @type {any} */ event) => this.read(file, { ...options, [name]: event.target.checked })}
-                    />
-                    ${t(name)}
-                </label>
-            </p>`;
         return html`<h2>${t('import')}</h2>
             <label class="drop">
                 <span>${t('dropHint')}</span>
                 <input type="file" ?disabled=${!this.app.session.canWrite} @click=${forget} @change=${choose} />
             </label>
-            ${wanted
-                ? html`<h3 translate="no">${wanted.file.name}</h3>
-                      <p>
-                          <label>
-                              ${t('importPrefix')}
-                              <input
-                                  type="text"
-                                  spellcheck="false"
-                                  .value=${wanted.prefix ?? ''}
-                                  @change=${(/** @type {any} */ event) =>
-                                      this.read(wanted.file, { ...wanted, prefix: event.target.value.trim() })}
-                              />
-                          </label>
-                      </p>
-                      ${OPTIONS.map((name) => option(wanted, name))}`
-                : nothing}
-            ${problem(wanted?.problem)} ${wanted?.preview ? this.#difference(wanted, wanted.preview) : nothing}`;
+            ${wanted ? this.#options(wanted) : nothing} ${problem(wanted?.problem)}
+            ${wanted?.preview ? this.#difference(wanted, wanted.preview) : nothing}`;
+    }
+
+    /** @param {Import} wanted */
+    #options(wanted) {
+        return html`<h3 translate="no">${wanted.file.name}</h3>
+            <p class="origin">
+                ${this.#field(wanted, 'prefix')} ${this.#field(wanted, 'source')}
+                ${wanted.source ? this.#field(wanted, 'commit') : nothing}
+            </p>
+            <p>${this.#checkbox(wanted, 'replace')}</p>
+            ${wanted.replace ? html`<p class="limit">${this.#field(wanted, 'maxRemovals', 'number')}</p>` : nothing}
+            ${OPTIONS.map((name) => html`<p>${this.#checkbox(wanted, name)}</p>`)}
+            ${wanted.source ? html`<p>${this.#checkbox(wanted, 'overwrite')}</p>` : nothing}`;
     }
 
     /**
      * @param {Import} wanted
-     * @param {NonNullable<Import['preview']>} preview
+     * @param {'prefix' | 'source' | 'commit' | 'maxRemovals'} name
      */
-    #difference(wanted, { changes, skipped = [], missingSecrets = [] }) {
-        return html`<h3>${changes.length ? t('importPreview', { n: changes.length }) : t('nothingDiffers')}</h3>
+    #field(wanted, name, type = 'text') {
+        const changed = (/** @type {any} */ event) => this.read(wanted.file, { ...wanted, [name]: event.target.value.trim() });
+        return html`<label>
+            ${t(`import.${name}`)}
+            <input
+                type=${type}
+                min=${type === 'number' ? 0 : nothing}
+                spellcheck="false"
+                .value=${wanted[name] ?? ''}
+                @change=${changed}
+            />
+        </label>`;
+    }
+
+    /**
+     * @param {Import} wanted
+     * @param {(typeof OPTIONS)[number] | 'replace' | 'overwrite'} name
+     */
+    #checkbox(wanted, name) {
+        const changed = (/** @type {any} */ event) => this.read(wanted.file, { ...wanted, [name]: event.target.checked });
+        return html`<label><input type="checkbox" .checked=${Boolean(wanted[name])} @change=${changed} /> ${t(name)}</label>`;
+    }
+
+    /**
+     * @param {Import} wanted
+     * @param {Preview} preview
+     */
+    #difference(wanted, { changes, skipped = [], missingSecrets = [], drift = [] }) {
+        return html`${drift.length
+                ? html`<h3>${t(wanted.overwrite ? 'driftOverwritten' : 'driftKept')}</h3>
+                      <ul>
+                          ${drift.map(driftLine)}
+                      </ul>`
+                : nothing}
+            <h3>${changes.length ? t('importPreview', { n: changes.length }) : t('nothingDiffers')}</h3>
             ${changeList(changes)}
             ${skipped.length
                 ? html`<h3>${t('skipped')}</h3>

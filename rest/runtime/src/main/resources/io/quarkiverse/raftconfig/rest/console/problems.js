@@ -4,6 +4,7 @@ import { t } from './texts.js';
 
 /** Messages of Jakarta Validation such as `size must be between 0 and 2147483647`. */
 const UNCLEAR = /^(size must be between|numeric value out of bounds) /;
+const TOO_MANY_REMOVALS = /^is (?<max>\d+), but the import would remove (?<count>\d+): (?<names>.*)\. Check the file/;
 
 /**
  * What is wrong with properties, in the words of the page.
@@ -64,7 +65,10 @@ export function worded(message) {
  * @returns {string} a line for each property
  */
 export function importProblem(problem) {
-    const lines = problem.violations.map((it) => `${it.field === 'body' ? t('theFile') : it.field} ${worded(it.message)}`);
+    const lines = problem.violations.map(({ field, message }) => {
+        const removals = field === 'maxRemovals' && TOO_MANY_REMOVALS.exec(message)?.groups;
+        return removals ? t('tooManyRemovals', removals) : `${field === 'body' ? t('theFile') : field} ${worded(message)}`;
+    });
     // The API explains its parameter, and the page has a checkbox for it.
     const skip = problem.message.includes('skip=refused') ? [t('skipInstead', { option: t('skip') })] : [];
     return lines.length ? [...lines, ...skip].join('\n') : problem.message;
