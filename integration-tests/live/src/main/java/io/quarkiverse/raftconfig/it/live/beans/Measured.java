@@ -1,5 +1,12 @@
 package io.quarkiverse.raftconfig.it.live.beans;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import jakarta.annotation.Priority;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InterceptorBinding;
+import jakarta.interceptor.InvocationContext;
 import java.util.function.IntSupplier;
 
 import jakarta.annotation.PreDestroy;
@@ -48,6 +55,34 @@ final class Measured {
         @PreDestroy
         void close() {
             value = 0;
+        }
+    }
+
+    @Named("intercepted")
+    @ApplicationScoped
+    @Passes
+    static class Intercepted implements IntSupplier {
+        private int value = 1;
+
+        @Override
+        public int getAsInt() {
+            return value;
+        }
+    }
+
+    @InterceptorBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Passes {
+    }
+
+    /** Does nothing: it shows what any interceptor costs. */
+    @Passes
+    @Interceptor
+    @Priority(Interceptor.Priority.APPLICATION)
+    static class Passing {
+        @AroundInvoke
+        Object pass(InvocationContext call) throws Exception {
+            return call.proceed();
         }
     }
 }
