@@ -77,11 +77,11 @@ class MutantsTest {
         assertThat(there).hasSameSizeAs(Mutant.all());
     }
 
-    /** The table in the documentation matches the mutants. */
     @Test
-    void theTableInTheDocumentsIsUpToDate() throws IOException {
-        String page = Files.readString(Path.of("../docs/testing.md"));
-        assertThat(Mutant.all()).allSatisfy(mutant -> assertThat(page).contains("\n" + mutant.row() + "\n"));
+    void theExamplesInTheDocumentationAreUpToDate() throws IOException {
+        List<String> examples = Files.readAllLines(Path.of("../docs/testing.md")).stream()
+                .filter(line -> line.matches("\\| [A-Z]?\\d+[a-z]? \\|.*")).toList();
+        assertThat(examples).isNotEmpty().isSubsetOf(Mutant.all().stream().map(Mutant::row).toList());
     }
 
     @Test

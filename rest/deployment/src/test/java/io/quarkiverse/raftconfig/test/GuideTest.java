@@ -1,6 +1,8 @@
 package io.quarkiverse.raftconfig.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -10,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -24,12 +25,12 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
 
 /**
- * Runs the commands of the guide in order, in an application with the class of the guide, and compares the responses with
- * those that it shows. There, {@code "…"} stands for any value.
+ * Runs the commands of the guide, and of the pages that continue it, in an application with the class of the guide. Compares
+ * the responses with those that they show, in which {@code "…"} stands for any value. Only blocks of {@code shell} are run.
  */
 class GuideTest {
-    private static final Path GUIDE = Path.of("../../docs/guide.md");
-    private static final Path PROBLEMS = Path.of("../../docs/http-api.md");
+    private static final Path DOCS = Path.of("../../docs");
+    private static final List<String> PAGES = List.of("guide.md", "files.md", "plans.md");
     private static final Path SHOP = Path.of("src/test/java/io/quarkiverse/raftconfig/test/DiscountResource.java");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final String ANYTHING = "…";
@@ -56,9 +57,10 @@ class GuideTest {
             }
             // when they are run
             List<Curl> commands = Curl.all(api(blocks.get(i).text));
+            String server = "http://localhost:" + RestAssured.port;
             HttpResponse<String> last = null;
             for (Curl command : commands) {
-                last = command.play("http://localhost:" + RestAssured.port);
+                last = command.play(server);
                 played++;
             }
             Block shown = i + 1 < blocks.size() ? blocks.get(i + 1) : new Block("", "");
@@ -70,7 +72,11 @@ class GuideTest {
                 assertThat(forget(answered, expected)).as(blocks.get(i).text).isEqualTo(expected);
                 assertThat(last.statusCode()).as(blocks.get(i).text).matches(it -> it < 300 || expected.has("status"));
             } else if (last != null && shown.kind.equals("text")) {
-                assertThat(last.body()).as(blocks.get(i).text).isEqualTo(shown.text.strip());
+                // The bean follows a moment after a write.
+                Curl read = commands.get(commands.size() - 1);
+                assertThat(read.verb()).isEqualTo("GET");
+                await().atMost(ONE_MINUTE).untilAsserted(
+                        () -> assertThat(read.play(server).body()).as(read.url()).isEqualTo(shown.text.strip()));
             } else if (last != null) {
                 assertThat(last.statusCode()).as(blocks.get(i).text + last.body()).isLessThan(400);
             }
@@ -86,9 +92,9 @@ class GuideTest {
     }
 
     @Test
-    void explainsEachProblem() throws IOException {
-        Set<String> toldOf = first(Files.readString(GUIDE), "(?m)^\\| \\d+ `([a-z-]+)` \\|");
-        assertThat(toldOf).isEqualTo(first(Files.readString(PROBLEMS), "(?m)^\\| \\d+ \\| `([a-z-]+)` \\|"));
+    void troubleshootingExplainsEachProblem() throws IOException {
+        Set<String> explained = first(page("troubleshooting.md"), "(?m)^\\| \\d+ `([a-z-]+)` \\|");
+        assertThat(explained).isEqualTo(first(page("http-api.md"), "(?m)^\\| \\d+ \\| `([a-z-]+)` \\|"));
     }
 
     /** Replaces values that the guide shows as "…". */
@@ -119,12 +125,16 @@ class GuideTest {
 
     private static List<Block> blocks() throws IOException {
         List<Block> blocks = new ArrayList<>();
-        // Blocks in lists are indented.
-        Matcher matcher = BLOCK.matcher(Files.readString(GUIDE).replaceAll("(?m)^ {3}", ""));
-        while (matcher.find()) {
-            blocks.add(new Block(matcher.group(1), matcher.group(2)));
+        for (String name : PAGES) {
+            // Blocks in lists are indented.
+            BLOCK.matcher(page(name).replaceAll("(?m)^ {3}", "")).results()
+                    .forEach(it -> blocks.add(new Block(it.group(1), it.group(2))));
         }
         return blocks;
+    }
+
+    private static String page(String name) throws IOException {
+        return Files.readString(DOCS.resolve(name));
     }
 
     private static Set<String> first(String text, String pattern) {

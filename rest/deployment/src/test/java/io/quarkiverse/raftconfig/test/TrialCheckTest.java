@@ -24,10 +24,10 @@ import com.sun.net.httpserver.HttpServer;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.response.ValidatableResponse;
 
-/** The health check for trials in the page about safe changes, in an application without customers. */
+/** The health check for trials in the page about trials, in an application without customers. */
 @Tag("thorough")
 class TrialCheckTest {
-    private static final Path PAGE = Path.of("../../docs/safe-changes.md");
+    private static final Path PAGE = Path.of("../../docs/trials.md");
     private static final Path CHECK = Path.of("src/test/java/io/quarkiverse/raftconfig/test/PaymentCheck.java");
     /** How long the payment service needs. */
     private static final int ANSWER_MILLIS = 300;
