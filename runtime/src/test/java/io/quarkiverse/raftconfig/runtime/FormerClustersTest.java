@@ -127,12 +127,9 @@ class FormerClustersTest {
         node.close();
     }
 
-    /** By a process of its own, because the tool ends its process. */
-    private void recover(String id) throws Exception {
-        List<String> command = List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-                System.getProperty("java.class.path"), RaftConfigTool.class.getName(), "recover",
-                directory.resolve(id).toString(), "--node-id", id, "--yes");
-        assertThat(new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor()).isZero();
+    private void recover(String id) {
+        assertThat(RaftConfigTool.run(new String[] { "recover", directory.resolve(id).toString(), "--node-id", id, "--yes" }))
+                .isZero();
     }
 
     private static void restore(Backup backup, RunningNode member) {

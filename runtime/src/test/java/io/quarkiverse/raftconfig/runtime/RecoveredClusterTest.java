@@ -7,18 +7,16 @@ import static org.awaitility.Durations.ONE_MINUTE;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.quarkiverse.raftconfig.OtherJvm;
 import io.quarkiverse.raftconfig.core.Role;
+import io.quarkiverse.raftconfig.tool.RaftConfigTool;
 
 /** The last resort, over real sockets and real directories, with the tool as a process of its own. */
 class RecoveredClusterTest {
-    private static final String TOOL = "io.quarkiverse.raftconfig.tool.RaftConfigTool";
-
     @Test
     void goesOnAloneAndHearsNothingOfTheOldCluster(@TempDir Path parent) throws Exception {
         try (LocalNodes nodes = new LocalNodes(parent)) {
@@ -35,7 +33,7 @@ class RecoveredClusterTest {
             String directory = nodes.directory("c").toString();
             assertThat(tool("verify", directory)).isZero();
             assertThat(tool("recover", directory, "--node-id", "c")).isEqualTo(4);
-            assertThat(tool("recover", directory, "--node-id", "c", "--yes")).isZero();
+            assertThat(toolAsProcess("recover", directory, "--node-id", "c", "--yes")).isZero();
             assertThat(tool("verify", directory)).isZero();
 
             // then c leads alone, shows what was there, and takes writes
@@ -48,7 +46,7 @@ class RecoveredClusterTest {
             long recovered = nodes.revision("c");
             nodes.write("c", "after");
             assertThat(nodes.revision("c")).isGreaterThan(recovered);
-            assertThat(tool("verify", directory)).isEqualTo(3);
+            assertThat(toolAsProcess("verify", directory)).isEqualTo(3);
 
             // and when the others come back with their old data, they are a cluster of their own, and change nothing here
             long term = nodes.status("c").term();
@@ -65,13 +63,13 @@ class RecoveredClusterTest {
         }
     }
 
+    private static int tool(String... args) {
+        return RaftConfigTool.run(args);
+    }
+
     /** With the class path of this test: the jars are those of an application. */
-    private int tool(String... args) throws Exception {
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-                        System.getProperty("java.class.path"), TOOL));
-        command.addAll(List.of(args));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    private static int toolAsProcess(String... args) throws Exception {
+        Process process = OtherJvm.of(RaftConfigTool.class, args).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(said).isNotEmpty().doesNotContain("before\n").doesNotContain("greeting").doesNotContain("Exception");
         return process.waitFor();

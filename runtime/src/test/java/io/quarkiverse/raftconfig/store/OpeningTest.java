@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.quarkiverse.raftconfig.OtherJvm;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.ports.Identity;
 import io.quarkiverse.raftconfig.ports.StoreDamagedException;
@@ -144,8 +145,7 @@ class OpeningTest {
 
     /** Says {@code !} once it has the lock, and holds it until it has nothing more to read. */
     private static Process lockHolder(Path directory) throws IOException {
-        return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-                System.getProperty("java.class.path"), LockHolder.class.getName(), directory.resolve("lock").toString())
+        return OtherJvm.of(LockHolder.class, directory.resolve("lock").toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }
 
