@@ -73,10 +73,34 @@
                 <artifactId>quarkus-maven-plugin</artifactId>
                 <extensions>true</extensions>
             </plugin>
+            <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <!-- They have the tag thorough, but Quarkus builds the application of a test profile before JUnit reads the tags. -->
+                    <excludes>
+                        <exclude>**/NamedCallersTest.java</exclude>
+                        <exclude>**/OtherWaysInTest.java</exclude>
+                    </excludes>
+                </configuration>
+            </plugin>
         </plugins>
     </build>
 
     <profiles>
+        <profile>
+            <!-- See the profile of the same name in the parent POM. -->
+            <id>thorough</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <configuration>
+                            <excludes combine.self="override"/>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <!-- ReleasedVersionIT starts this application. -->
             <id>released</id>

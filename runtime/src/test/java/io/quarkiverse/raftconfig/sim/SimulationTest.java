@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -15,6 +14,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+import io.quarkiverse.raftconfig.OtherJvm;
 
 /**
  * Runs whole clusters under faults, seed after seed. A failure names the seed, reduces it to the faults that matter, and
@@ -67,6 +68,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("thorough")
     void whatOnceFailedHolds() throws IOException {
         for (String line : corpus()) {
             // given a seed that has found a fault once
@@ -89,11 +91,8 @@ class SimulationTest {
     void theSameSeedIsTheSameRunInEveryJvm() throws IOException, InterruptedException {
         // given what some seeds come to in another JVM
         List<String> there = new ArrayList<>();
-        Process other = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                "-Djava.util.logging.manager=org.jboss.logmanager.LogManager", TraceHashes.class.getName(), "1",
-                String.valueOf(SEEDS_IN_ANOTHER_JVM))
-                .redirectErrorStream(true).start();
+        Process other = OtherJvm.of(TraceHashes.class, "1", String.valueOf(SEEDS_IN_ANOTHER_JVM)).redirectErrorStream(true)
+                .start();
         try (var reader = new BufferedReader(new InputStreamReader(other.getInputStream(), StandardCharsets.UTF_8))) {
             reader.lines().filter(line -> line.startsWith("seed ")).forEach(there::add);
         }

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
@@ -196,6 +197,16 @@ class ListsAndMapsTest {
 
     @Test
     void theFormThatWasWrittenLastWins() {
+        writeBothForms(500);
+    }
+
+    @Test
+    @Tag("thorough")
+    void alsoInALongerHistory() {
+        writeBothForms(5_000);
+    }
+
+    private void writeBothForms(int writes) {
         // given a list and a map that are written, changed and removed in both forms, in any order
         put("tags[0]", "first");
         put("map.x", "first");
@@ -207,7 +218,7 @@ class ListsAndMapsTest {
         LiveValue<?> liveMap = values.property("map", type("optionalMap"), null);
         List<String> names = List.of("tags", "tags[0]", "tags[1]", "map", "map.x", "map.y");
         Random random = new Random(270);
-        for (int step = 0; step < 5_000; step++) {
+        for (int step = 0; step < writes; step++) {
             String name = names.get(random.nextInt(names.size()));
             String value = random.nextInt(3) == 0 ? null : name.equals("map") ? "x=" + step + ";z=0" : "v" + step;
             boolean hadList = shown("tags", "tags[0]", "tags[1]") != null;

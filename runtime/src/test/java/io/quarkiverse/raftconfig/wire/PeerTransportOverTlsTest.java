@@ -1,8 +1,11 @@
 package io.quarkiverse.raftconfig.wire;
 
+import org.junit.jupiter.api.Tag;
+
 import io.quarkiverse.raftconfig.wire.tls.PeerSecurity;
 
 /** All that holds for peers in plain text holds with TLS too. */
+@Tag("thorough")
 class PeerTransportOverTlsTest extends PeerTransportTest {
     @Override
     PeerSecurity security(String id) {

@@ -24,6 +24,7 @@ import jakarta.ws.rs.Path;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -47,6 +48,7 @@ import io.restassured.specification.RequestSpecification;
 class ApprovalsTest {
     static final String API = "/raft-config/v1/";
     private static final String FEE = API + "properties/shop.fee";
+    private static final String DAYS = API + "properties/shop.delivery-days";
     private static final Map<String, String> USERS = Map.of("root", "raft-config-admin", "ann", "raft-config-write",
             "ben", "raft-config-write", "kim", "kims", "rae", "raft-config-read", "bot", "bots");
 
@@ -366,18 +368,25 @@ class ApprovalsTest {
     @Test
     void aTrialBeginsWithTheApproval() {
         // given a proposal to change a property that the application uses
-        String days = API + "properties/shop.delivery-days";
-        long proposal = proposed(text("5").put(days + "?trial=10s").then().body("proposal.trial", equalTo("10s")));
+        long proposal = proposed(text("5").put(DAYS + "?trial=10s").then().body("proposal.trial", equalTo("10s")));
 
         // when it is approved while nobody uses the shop, then the trial fails, and the proposal shows why
         approve("ben", proposal).statusCode(409);
         by("ann").get(API + "proposals").then().body("proposals[0].revision", equalTo((int) proposal))
                 .body("proposals[0].failedTrial.reason", containsString("0 HTTP requests"));
+    }
 
-        // and when this is accepted, then it is written
+    @Test
+    @Tag("thorough")
+    void aSecondApprovalCanAcceptThatNobodyUsesTheValue() {
+        // given a proposal whose trial has failed, because nobody uses the shop
+        long proposal = proposed(text("5").put(DAYS + "?trial=10s").then());
+        approve("ben", proposal).statusCode(409);
+
+        // when this is accepted, then it is written
         by("ben").post(API + "proposals/" + proposal + "/approval?unjudged=accept").then().statusCode(200)
                 .body("trial.fine", equalTo(1));
-        by("ann").get(days).then().body("value", equalTo("5"));
+        by("ann").get(DAYS).then().body("value", equalTo("5"));
     }
 
     /** Has a property that instances can try. */

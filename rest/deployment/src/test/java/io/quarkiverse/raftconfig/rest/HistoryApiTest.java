@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -115,6 +116,7 @@ class HistoryApiTest {
     }
 
     @Test
+    @Tag("thorough")
     void aPageOfManySmallChangesEndsEarly() {
         // given revisions of thousands of changes, each to a value of one letter
         String prefix = "many." + "x".repeat(200) + ".";

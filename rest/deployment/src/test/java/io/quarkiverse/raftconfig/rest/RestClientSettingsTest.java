@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest;
 
+import org.junit.jupiter.api.Tag;
+
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
@@ -18,6 +20,7 @@ import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** Quarkus converts the settings of REST clients when it starts, so an invalid one would prevent that. */
+@Tag("thorough")
 class RestClientSettingsTest {
     private static final String PROPERTY = "/raft-config/v1/properties/{name}";
     private static final String BANK = "io.quarkiverse.raftconfig.rest.RestClientSettingsTest$Bank";

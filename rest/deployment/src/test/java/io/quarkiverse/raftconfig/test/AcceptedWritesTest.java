@@ -18,6 +18,7 @@ import jakarta.inject.Inject;
 import jakarta.validation.Validator;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -46,7 +47,9 @@ import io.smallrye.config.validator.BeanValidationConfigValidator;
  * a configuration that SmallRye Config builds from scratch.
  */
 class AcceptedWritesTest {
-    private static final int SEEDS = Integer.getInteger("raft.writes.seeds", 10);
+    private static final int SEEDS = Integer.getInteger("raft.writes.seeds", 3);
+    /** What {@code -Pthorough} adds. */
+    private static final int MORE_SEEDS = 7;
     private static final long FIRST = Long.getLong("raft.writes.first", 1);
     private static final int WRITES = 60;
     /** Each is wrong for some names. */
@@ -84,6 +87,9 @@ class AcceptedWritesTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = NextStartTest.application(DIRECTORY);
 
+    /** The newest revision that has the values with which the application has started. */
+    private static long beginning = NextStartTest.STORED.size();
+
     @Inject
     ConfigStore store;
 
@@ -120,10 +126,19 @@ class AcceptedWritesTest {
 
     @Test
     void theApplicationStartsWithWhateverTheStoreAccepts() {
+        writeRandomly(FIRST, SEEDS);
+    }
+
+    @Test
+    @Tag("thorough")
+    void alsoWithMoreSeeds() {
+        writeRandomly(FIRST + SEEDS, MORE_SEEDS);
+    }
+
+    private void writeRandomly(long first, int seeds) {
         int accepted = 0;
         int rejected = 0;
-        long beginning = NextStartTest.STORED.size();
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        for (long seed = first; seed < first + seeds; seed++) {
             // given a state with which the application starts
             beginning = store.rollback(beginning, "", WriteOptions.DEFAULTS);
             Random random = new Random(seed);
@@ -151,8 +166,8 @@ class AcceptedWritesTest {
                 rejected += isAccepted ? 0 : 1;
             }
         }
-        assertThat(accepted).isGreaterThan(SEEDS * WRITES / 10);
-        assertThat(rejected).isGreaterThan(SEEDS * WRITES / 10);
+        assertThat(accepted).isGreaterThan(seeds * WRITES / 10);
+        assertThat(rejected).isGreaterThan(seeds * WRITES / 10);
     }
 
     /** The store also rejects a wrong value that another name hides, and what would break when temporary values end. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -16,6 +17,7 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 
 /** If the configuration fails after the node has started, and before the application runs, the node stops too. */
+@Tag("thorough")
 class FailedConfigurationTest {
     private static final Path DIRECTORY = StoredState.newDirectory();
 

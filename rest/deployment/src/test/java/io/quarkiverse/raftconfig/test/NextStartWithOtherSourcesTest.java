@@ -17,6 +17,7 @@ import jakarta.inject.Singleton;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
 /** The next start also depends on deployed values and defaults, and on the stored names that their expressions refer to. */
+@Tag("thorough")
 class NextStartWithOtherSourcesTest {
     private static final Duration ONE_MINUTE = Duration.ofMinutes(1);
     private static final Path DIRECTORY = StoredState.newDirectory();

@@ -3,12 +3,14 @@ package io.quarkiverse.raftconfig.test;
 import static io.restassured.RestAssured.when;
 import static org.hamcrest.Matchers.hasSize;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkus.test.QuarkusUnitTest;
 
 /** Applications turn off single health checks by the names of their classes. */
+@Tag("thorough")
 class OneHealthCheckTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()

@@ -9,6 +9,7 @@ import java.time.Instant;
 import jakarta.inject.Inject;
 
 import org.eclipse.microprofile.config.Config;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,6 +18,7 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** In an application, the leader makes planned changes on time. */
+@Tag("thorough")
 class PlannedChangesTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpClient.Version;
 import java.util.Map;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkus.test.junit.QuarkusTest;
@@ -15,6 +16,7 @@ import io.quarkus.test.junit.TestProfile;
 /** Without security, the history still has the names of callers who authenticate. */
 @QuarkusTest
 @TestProfile(NamedCallersTest.Open.class)
+@Tag("thorough")
 class NamedCallersTest {
     /** As in dev and test mode. */
     public static final class Open implements QuarkusTestProfile {

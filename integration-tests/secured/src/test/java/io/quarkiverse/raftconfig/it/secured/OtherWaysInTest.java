@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.it.secured.Api.Answer;
@@ -21,6 +22,7 @@ import io.quarkus.test.junit.TestProfile;
 /** The API is also secure at other paths, and without proactive authentication. */
 @QuarkusTest
 @TestProfile(OtherWaysInTest.Lazy.class)
+@Tag("thorough")
 class OtherWaysInTest {
     private static final Path AUDIT_FILE = Path.of("target", "earlier-audit.log");
     private static final String EARLIER = "written before the last start\n";
