@@ -99,9 +99,10 @@
         <impsort-plugin.version>1.13.0</impsort-plugin.version>
         <format.goal>format</format.goal>
         <impsort.goal>sort</impsort.goal>
-        <!-- Tests of Quarkus run code once, in new class loaders: to optimize and to verify it would take more time than it saves. The
-             same holds for Maven itself, see .mvn/jvm.config. -->
-        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn300m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
+        <!-- Tests of Quarkus run code once, in new class loaders: to optimize and to verify it would take more time than it saves.
+             Without the optimizing compiler, the JVM has a code cache of only 48 MB, which these tests would fill again and again.
+             The same holds for Maven itself, see .mvn/jvm.config. -->
+        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms600m -Xmn300m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
         <!-- Checks the main sources in each build, and the tests with -Pthorough. -->
         <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingSummary:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir</errorprone>
         <errorprone.of-tests>-XDerrorprone=off</errorprone.of-tests>

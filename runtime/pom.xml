@@ -14,8 +14,8 @@
     <properties>
         <!-- For long searches, by -Pthorough or -Dtest. An ordinary build has the options of the parent POM. -->
         <search.argLine>-XX:+UseParallelGC</search.argLine>
-        <!-- Most tests use one core: two classes at a time. -->
-        <forkCount>2</forkCount>
+        <!-- Most tests use one core, and those with real sockets wait for timeouts: three classes at a time keep two cores busy. -->
+        <forkCount>3</forkCount>
         <quarkus-4.directory>${project.build.directory}/quarkus-4</quarkus-4.directory>
     </properties>
 
@@ -391,6 +391,7 @@
             <!-- See the parent POM. -->
             <id>thorough</id>
             <properties>
+                <forkCount>2</forkCount>
                 <argLine>${search.argLine}</argLine>
             </properties>
         </profile>
@@ -438,6 +439,7 @@
                                 </goals>
                                 <configuration>
                                     <argLine>${argLine} -Duser.language=fa -Duser.country=IR</argLine>
+                                    <forkCount>2</forkCount>
                                     <reportNameSuffix>other-digits</reportNameSuffix>
                                     <includes>
                                         <include>**/store/DiskFormatTest.java</include>

@@ -207,6 +207,39 @@
         </profile>
         <profile>
             <!-- See the profile of the same name in the parent POM. -->
+            <id>thorough</id>
+            <dependencies>
+                <!-- Only for the order of the reactor: the tests with faults need the processors for themselves. -->
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-it-combinations</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-it-starts</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
+            <!-- See the profile of the same name in the parent POM. -->
             <id>executables</id>
             <activation>
                 <property>
