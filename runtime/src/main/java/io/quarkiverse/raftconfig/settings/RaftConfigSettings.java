@@ -452,7 +452,7 @@ public interface RaftConfigSettings {
     interface Idempotency {
         /**
          * How many idempotency keys are remembered. If all are in use and none has expired, writes with a new key are rejected.
-         * The default allows 200 writes a second, each with its own key. 150,000 keys take up 50 MB of heap if they are UUIDs,
+         * The default allows 250 writes a second, each with its own key. 150,000 keys take up 50 MB of heap if they are UUIDs,
          * and at most 200 MB if they have 255 characters and each write changes 128 properties. The same number limits the
          * sessions in which nodes retry writes without a key: a node needs one session for each write in progress.
          */

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.OtherJvm;
 
 /**
  * Runs whole clusters under faults, seed after seed. A failure names the seed, reduces it to the faults that matter, and
- * says how to repeat it. {@code docs/testing.md} has the properties that extend the search or replay a seed.
+ * says how to repeat it. {@code CONTRIBUTING.md} has the properties that extend the search.
  */
 class SimulationTest {
     private static final int SEEDS = 40;
