@@ -78,6 +78,7 @@
                 <configuration>
                     <!-- They have the tag thorough, but Quarkus builds the application of a test profile before JUnit reads the tags. -->
                     <excludes>
+                        <exclude>**/ApprovedSecretTest.java</exclude>
                         <exclude>**/NamedCallersTest.java</exclude>
                         <exclude>**/OtherWaysInTest.java</exclude>
                     </excludes>

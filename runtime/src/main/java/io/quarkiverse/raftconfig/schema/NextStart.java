@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +26,10 @@ import io.smallrye.config.ConfigValidator;
  */
 public final class NextStart {
 
+    private static final int LOGGED_MAX = 100;
+
+    /** The problems that exist without a write. Each is logged once. */
+    private final Set<Violation> logged = ConcurrentHashMap.newKeySet();
     private final Schema schema;
     private final PropertyUses uses;
     private final ImaginedConfig config;
@@ -84,9 +89,10 @@ public final class NextStart {
     }
 
     /** If it is not, the stored values are wrong already, or the check can't run here. A write may be a step of the repair. */
-    private static boolean isMet(Need need, ImaginedState before) {
+    private boolean isMet(Need need, ImaginedState before) {
         List<Violation> problems = need.problems(before, false);
-        problems.stream().findFirst().ifPresent(it -> RaftConfigLog.LOG.failsAlready(it.name(), it.message()));
+        problems.stream().findFirst().filter(it -> logged.size() < LOGGED_MAX && logged.add(it))
+                .ifPresent(it -> RaftConfigLog.LOG.failsAlready(it.name(), it.message()));
         return problems.isEmpty();
     }
 

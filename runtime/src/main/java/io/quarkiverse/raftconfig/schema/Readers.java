@@ -98,8 +98,9 @@ public final class Readers {
             hasDeclared = true;
         }
         if (!hasExtensions) {
+            List<ExtensionStart> all = extensions.get();
             hasExtensions = true;
-            recordExtensions();
+            record(all);
         }
         for (String name = seen.nextNews(); name != null; name = seen.nextNews()) {
             References.Inputs its = add(name);
@@ -109,10 +110,10 @@ public final class Readers {
         }
     }
 
-    private void recordExtensions() {
+    private void record(List<ExtensionStart> all) {
         List<RecordedStep> foundSteps = new ArrayList<>();
         List<ExtensionStart.MappingRule<?>> foundRules = new ArrayList<>();
-        for (ExtensionStart extension : extensions.get()) {
+        for (ExtensionStart extension : all) {
             try {
                 foundRules.addAll(extension.rules());
                 extension.steps().forEach(it -> foundSteps.add(recorded(it)));

@@ -93,7 +93,7 @@ public final class DriftSearch {
     private List<Drift> removed(List<String> absent) {
         List<Drift> found = new ArrayList<>();
         long unexplained = lost;
-        // Otherwise the last import has accepted the removals before it, and a file that has such a name adds it on purpose.
+        // Earlier removals count at the first import, and if the last one has kept some. In all other cases it has accepted them.
         boolean hasEarlierRemovals = marks.last == null || lost > 0;
         for (String name : absent) {
             Revision removal = lastChanges.get(name);

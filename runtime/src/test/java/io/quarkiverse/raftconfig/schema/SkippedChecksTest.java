@@ -48,13 +48,14 @@ class SkippedChecksTest {
     }
 
     @Test
-    void aStepThatFailsWithoutTheWriteTooIsLogged() {
+    void aStepThatFailsWithoutTheWriteTooIsLoggedOnce() {
         NextStart start = of(with(() -> {
             config.getOptionalValue("pool.size", String.class);
             throw new IllegalStateException("canary");
         }));
 
         try (Logged log = Logged.forOperators()) {
+            assertThat(problems(start)).isEmpty();
             assertThat(problems(start)).isEmpty();
             assertThat(log.messages()).singleElement().asString().contains("RAFTCFG05336", "pool.size", "the pool")
                     .doesNotContain("canary");

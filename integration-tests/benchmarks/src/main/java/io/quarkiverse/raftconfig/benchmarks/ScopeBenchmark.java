@@ -27,12 +27,14 @@ import io.quarkus.runtime.Quarkus;
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 5, time = 1)
 @Measurement(iterations = 5, time = 1)
-@Fork(value = 2, jvmArgsAppend = { "-Djava.util.logging.manager=org.jboss.logmanager.LogManager", "-Djmh.shutdownTimeout=1", "-Djmh.shutdownTimeout.step=1",
+@Fork(value = 2, jvmArgsAppend = { "-Djava.util.logging.manager=org.jboss.logmanager.LogManager", "-Djmh.shutdownTimeout=1",
+        "-Djmh.shutdownTimeout.step=1",
         "-Dquarkus.http.host=127.0.0.1", "-Dquarkus.http.port=0", "-Dquarkus.raft-config.data-dir=target/scope-benchmark" })
 @SuppressWarnings("NullAway.Init") // JMH calls @Setup first.
 public class ScopeBenchmark {
     /**
-     * {@code @ApplicationScoped}, that with an empty interceptor, {@code @ConfigScoped}, and that with {@code @PreDestroy}, whose
+     * {@code @ApplicationScoped}, that with an empty interceptor, {@code @ConfigScoped}, and that with {@code @PreDestroy},
+     * whose
      * calls are counted.
      */
     @Param({ "application", "intercepted", "config", "counted" })

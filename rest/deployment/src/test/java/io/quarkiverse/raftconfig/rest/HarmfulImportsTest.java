@@ -236,6 +236,19 @@ class HarmfulImportsTest {
     }
 
     @Test
+    void aNameWithAProfileWinsInAndAfterItsDocument() {
+        file("properties", """
+                spring.config.activate.on-profile=dev,qa
+                %dev,qa.db=mine
+                db=weaker
+                #---
+                db=prod
+                """).post(IMPORT).then().statusCode(200);
+
+        assertThat(values(store)).containsAllEntriesOf(Map.of("%dev.db", "mine", "%qa.db", "mine", "db", "prod"));
+    }
+
+    @Test
     void otherConditionsOfSpringAreRejected() {
         for (String condition : List.of("on-profile: '!prod'", "on-profile: a & b", "on-profile: default",
                 "on-cloud-platform: kubernetes")) {

@@ -209,6 +209,15 @@ class PipelineImportsTest {
     }
 
     @Test
+    void driftDoesNotShowWhoHasChangedAPropertyThatIsOnlyForAdministrators() {
+        String level = "quarkus.log.level";
+        byHand(level, "INFO");
+
+        send("team", "shop.a=1\n" + level + "=WARN", "source=acme/team&skip=refused&dryRun=true").statusCode(200)
+                .body("skipped.name", contains(level)).body("drift.size()", equalTo(0));
+    }
+
+    @Test
     void aTemporaryValueIsNotCancelled() {
         fromGit("shop.a=1\nshop.b=2", "").statusCode(200);
         store.put("shop.a", "9", WriteOptions.DEFAULTS.withUntil(Instant.now().plusSeconds(3600)));

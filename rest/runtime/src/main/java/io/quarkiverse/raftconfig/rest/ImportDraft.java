@@ -32,7 +32,7 @@ import io.quarkiverse.raftconfig.write.WriteRules;
  *
  * @param before the properties that the file was compared with
  * @param confirmed as in {@link SourceMarks.Marked}
- * @param drift that the import keeps or overwrites. If it must do neither, the write finds it, and is rejected
+ * @param drift that the import keeps, skips or overwrites. The write finds any other drift, and is rejected
  */
 record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges found, List<Change> confirmed,
         @Nullable String comment, List<Drift> drift, List<String> missingSecrets) {
@@ -52,7 +52,9 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         List<Drift> kept = new ArrayList<>();
         FileChanges possible = FileChanges.of(file, table, rules, untried(file, state, rules), differences -> {
             if (marks != null && !overwrites) {
-                kept.addAll(new DriftSearch(marks).overwrittenBy(differences));
+                // The caller can't change the others, and may have no right to read who has.
+                kept.addAll(new DriftSearch(marks).overwrittenBy(
+                        differences.stream().filter(it -> !file.request().caller().rights().needAdminFor(it.name())).toList()));
             }
             return options.keepsDrift() ? kept.stream().map(Drift::name).collect(Collectors.toSet()) : Set.of();
         });

@@ -63,7 +63,7 @@ final class SpringDocuments {
         condition.profiles().forEach(profile -> document.forEach((name, value) -> {
             String withProfile = Name.withProfile(profile, name);
             add.accept(withProfile, value);
-            if (condition.yieldsToLater()) {
+            if (condition.yieldsToLater() && !withOwnProfile.containsKey(withProfile)) {
                 overridable.computeIfAbsent(setting(name), it -> new HashMap<>())
                         .computeIfAbsent(profile, it -> new ArrayList<>()).add(withProfile);
             }
@@ -92,10 +92,11 @@ final class SpringDocuments {
                     throw Problem.invalid(Checks.printable(name),
                             "has a profile that its document does not have. Move it to a document without a condition");
                 }
-                found.put(name, value);
+                OR.splitAsStream(own)
+                        .forEach(it -> found.put(Name.withProfile(it.strip(), Name.of(name).withoutProfile()), value));
             }
         });
-        document.keySet().removeAll(found.keySet());
+        document.keySet().removeIf(it -> Name.of(it).profile() != null);
         return found;
     }
 
