@@ -10,9 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ForcedColors;
 
 /** Seeing and changing values. */
 class ConsolePropertiesIT {
@@ -184,6 +186,75 @@ class ConsolePropertiesIT {
         Visitor bob = CONSOLE.visitor("bob");
         bob.button("New property").click();
         bob.doesNotSee("quarkus.log.level");
+    }
+
+    @Test
+    void settingsOfQuarkusAreShownWithTheirTypesBeforeAnythingIsStored() {
+        // when a user searches for the settings of a REST client, then they are listed with the deployed value
+        Visitor alice = CONSOLE.visitor("alice");
+        alice.page().getByRole(AriaRole.SEARCHBOX).fill("bank");
+        assertThat(alice.line("read-timeout")).isVisible();
+        assertThat(alice.line("url")).containsText("https://bank.example.com");
+
+        // when she selects the address, then she sees its type, and that a change needs no restart
+        alice.line("url").click();
+        alice.sees("Nothing is stored");
+        assertThat(alice.page().locator(".detail dl")).containsText("java.net.URI");
+        alice.sees("The application uses a change at once.");
+
+        // and the size of a cache is checked while she types
+        alice.select("quarkus.cache.caffeine.rates.maximum-size");
+        assertThat(alice.page().locator(".applied")).containsText("500");
+        assertThat(alice.page().locator(".detail dl")).containsText("a whole number");
+        alice.value().fill("many");
+        alice.sees("must be a whole number");
+    }
+
+    @Test
+    void aContrastThemeShowsWhatIsOpenSelectedAndChanged() {
+        // given a user with a contrast theme, and a text of which one line has changed
+        CONSOLE.nodes().put("alice", "contrast.other", "1");
+        CONSOLE.nodes().put("alice", "%25dev.contrast.text", "short");
+        CONSOLE.nodes().put("alice", "contrast.text", "first line\nthe old line\nlast line");
+        CONSOLE.nodes().put("alice", "contrast.text", "first line\nthe new line\nlast line");
+        var theme = new Browser.NewContextOptions().setLocale("en-US").setForcedColors(ForcedColors.ACTIVE);
+        Visitor alice = CONSOLE.visitor("alice", CONSOLE.nodes().any(), theme);
+        Page page = alice.page();
+
+        // when she selects it, and turns a filter on
+        alice.select("contrast.text");
+        page.getByRole(AriaRole.SEARCHBOX).fill("contrast");
+        alice.button("stored").click();
+        assertThat(alice.line("other")).isVisible();
+
+        // then the page, the property, its profile and the filter stand out, but no other property
+        for (String state : List.of("aria-current=page", "aria-selected=true", "aria-current=true", "aria-pressed=true")) {
+            assertThat(standsOut(page.locator("[" + state + "]"))).as(state).isTrue();
+        }
+        assertThat(standsOut(alice.line("other"))).isFalse();
+
+        // and the text of the main button is readable on the color of the page, which the browser draws behind it
+        assertThat(alice.button("Save").evaluate("it => getComputedStyle(it).color"))
+                .isNotEqualTo(page.locator(".console").evaluate("it => getComputedStyle(it).backgroundColor"));
+
+        // and the old line differs from the new one, and the dot shows that the page is connected
+        assertThat(page.locator(".lines del").first()).hasCSS("text-decoration-line", "line-through");
+        assertThat(page.locator(".lines ins").first()).hasCSS("text-decoration-line", "underline");
+        assertThat(standsOut(page.locator(".live:not(.off)"), "::before")).isTrue();
+    }
+
+    private static boolean standsOut(Locator element) {
+        return standsOut(element, "");
+    }
+
+    /** Whether its background is visible on that of the page. */
+    private static boolean standsOut(Locator element, String pseudoElement) {
+        return (Boolean) element.evaluate("""
+                (element, pseudoElement) => {
+                    const own = getComputedStyle(element, pseudoElement).backgroundColor;
+                    const isTransparent = /^rgba\\(.*, 0\\)$/.test(own);
+                    return !isTransparent && own !== getComputedStyle(element.closest('.console')).backgroundColor;
+                }""", pseudoElement);
     }
 
     @Test
