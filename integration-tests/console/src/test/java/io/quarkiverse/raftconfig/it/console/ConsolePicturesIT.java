@@ -6,6 +6,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 
 /** Makes the pictures of the documentation. They are saved in {@code console.pictures}. */
@@ -17,15 +20,13 @@ class ConsolePicturesIT {
     void eachPageInLightAndDark() {
         // given the configuration of a shop
         Nodes nodes = CONSOLE.nodes();
-        nodes.put("bob", "db.pool", "10");
-        nodes.put("bob", "%25dev.db.pool", "2");
+        nodes.put("bob", "%25dev.mail.host", "localhost");
         nodes.put("alice", "mail.host", "smtp.example.com");
         nodes.put("alice", "mail.password", "changeit");
         nodes.put("bob", "pricing.currency", "EUR");
         nodes.put("bob", "pricing.vat.de", "19");
-        nodes.put("bob", "pricing.vat.fr", "20");
-        nodes.put("alice", "shop.banner", "Winter sale until Sunday");
-        nodes.put("alice", "shop.discount-percent", "15");
+        nodes.request(nodes.any(), "POST", "import?source=acme/config&commit=3f2a1b9&drift=overwrite",
+                "shop.banner=Winter sale until Sunday\nshop.discount-percent=15", "If-Match", "*");
         nodes.request(nodes.any(), "PUT", "properties/shop.discount-percent",
                 "{\"value\": \"20\", \"comment\": \"Winter sale\"}", "Content-Type", "application/json");
 
@@ -34,8 +35,13 @@ class ConsolePicturesIT {
                     .setDeviceScaleFactor(1.5);
             Visitor alice = CONSOLE.visitor("alice", nodes.followers().get(0), options);
             alice.select("shop.discount-percent");
-            alice.page().getByLabel("Search properties").fill("");
-            alice.page().getByLabel("Search properties").blur();
+            Locator search = alice.page().getByLabel("Search properties");
+            search.fill("quarkus");
+            alice.page().getByText("quarkus", new Page.GetByTextOptions().setExact(true)).click();
+            search.fill("");
+            search.blur();
+            alice.page().getByRole(AriaRole.TREEITEM).nth(1).waitFor();
+            alice.page().getByRole(AriaRole.TREE).evaluate("tree => tree.scrollTo(0, tree.scrollHeight)");
             alice.page().mouse().move(0, 0);
             alice.sees("uses this value");
             picture(alice, "properties", scheme);
