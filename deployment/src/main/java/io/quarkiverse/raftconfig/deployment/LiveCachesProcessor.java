@@ -62,7 +62,8 @@ public final class LiveCachesProcessor {
         return USES.entrySet().stream()
                 .flatMap(use -> index.getIndex().getAnnotations(use.getKey()).stream()
                         .map(it -> it.value(use.getValue()).asString()))
-                .distinct().flatMap(LiveCachesProcessor::settings).toList();
+                // The interceptor of Quarkus has the annotation too, with an empty name.
+                .filter(it -> !it.isEmpty()).distinct().flatMap(LiveCachesProcessor::settings).toList();
     }
 
     private static Stream<SettingBuildItem> settings(String cache) {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -71,10 +72,13 @@ public final class SchemaProcessor {
                 .forEach(declarations::add);
         declarations.addAll(
                 ExpressionDeclarations.ofAnnotations(index.getIndex(), LiveJobsProcessor.follow(config, capabilities)));
-        Set<String> live = declarations.stream().filter(Declaration::live).map(Declaration::name).collect(Collectors.toSet());
+        // Quarkus reads its own settings once, also if a bean gets new instances of their mapping.
+        Predicate<Declaration> isOfPlatform = it -> it.name().startsWith(PLATFORM) && !it.has(Trait.SETTING);
+        Set<String> live = declarations.stream().filter(it -> it.live() && !isOfPlatform.test(it)).map(Declaration::name)
+                .collect(Collectors.toSet());
         declarations.addAll(ExpressionDeclarations.ofConfiguration(sources, name -> live.contains(name)
                 || ofSettings.stream().anyMatch(it -> it.live() && SettingBuildItem.isElement(it.name(), name))));
-        declarations.removeIf(it -> it.name().startsWith(PLATFORM) && !it.has(Trait.SETTING));
+        declarations.removeIf(isOfPlatform);
         roots.removeIf(it -> (it.prefix() + ".").startsWith(PLATFORM));
         resources.produce(new GeneratedResourceBuildItem(SchemaText.RESOURCE,
                 SchemaText.write(roots, declarations).getBytes(StandardCharsets.UTF_8)));

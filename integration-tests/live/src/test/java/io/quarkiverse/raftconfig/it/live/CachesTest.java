@@ -46,6 +46,13 @@ class CachesTest {
     }
 
     @Test
+    void onlyTheCachesOfTheApplicationHaveSettings() {
+        assertThat(Api.get("schema").json().findValuesAsText("name")).filteredOn(it -> it.endsWith(".maximum-size"))
+                .containsOnly("quarkus.cache.caffeine.maximum-size", "quarkus.cache.caffeine.rates.maximum-size",
+                        "quarkus.cache.caffeine.prices.maximum-size");
+    }
+
+    @Test
     void aCacheThatWasDeployedWithoutLimitsGetsThem() {
         List.of("a", "b", "c", "d").forEach(quotes::price);
 

@@ -64,6 +64,13 @@ class PoolsTest {
     }
 
     @Test
+    void aNameInTheUrlNeedsARestart() {
+        assertThat(Api.get("schema").json().path("declarations"))
+                .filteredOn(it -> it.path("name").asText().equals("orders.database"))
+                .extracting(it -> it.path("effect").asText()).containsExactly("restart");
+    }
+
+    @Test
     void aValueThatAgroalWouldRefuseIsRejected() {
         Api.put("quarkus.datasource.jdbc.max-size", "0").expect(422);
         Api.put("quarkus.datasource.jdbc.max-size", "many").expect(422);

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.it.secured;
 
-import java.util.Optional;
+
 
 import jakarta.validation.constraints.Max;
 import jakarta.ws.rs.GET;
@@ -22,8 +22,8 @@ public class Payments {
     @Max(10)
     int retries;
 
-    @ConfigProperty(name = "bank.receiver")
-    Optional<Class<?>> receiver = Optional.empty();
+    @ConfigProperty(name = "bank.receiver", defaultValue = "java.lang.String")
+    Class<?> receiver = String.class;
 
     Payments(@ConfigProperty(name = "payments.token", defaultValue = "first") String token) {
         this.token = token;
