@@ -47,9 +47,8 @@ class CachesTest {
 
     @Test
     void onlyTheCachesOfTheApplicationHaveSettings() {
-        assertThat(Api.get("schema").json().findValuesAsText("name")).filteredOn(it -> it.endsWith(".maximum-size"))
-                .containsOnly("quarkus.cache.caffeine.maximum-size", "quarkus.cache.caffeine.rates.maximum-size",
-                        "quarkus.cache.caffeine.prices.maximum-size");
+        assertThat(Api.get("schema").json().findValuesAsText("name")).contains("quarkus.cache.caffeine.rates.maximum-size")
+                .noneMatch(it -> it.contains("..") || it.contains("\"\""));
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.it.secured;
 
-
-
 import jakarta.validation.constraints.Max;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -23,7 +21,8 @@ public class Payments {
     int retries;
 
     @ConfigProperty(name = "bank.receiver", defaultValue = "java.lang.String")
-    Class<?> receiver = String.class;
+    @SuppressWarnings("rawtypes") // The type of a bean can't have a wildcard.
+    Class receiver = String.class;
 
     Payments(@ConfigProperty(name = "payments.token", defaultValue = "first") String token) {
         this.token = token;
