@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.junit.jupiter.api.Test;
@@ -45,12 +46,13 @@ class PackagedIT {
     @Test
     void callersNeedALoginAndTheRightForAName() throws IOException {
         String token = SigningKey.token("pipeline", "raft-config-write", PATIENCE);
+        String name = "shop." + UUID.randomUUID();
 
-        assertThat(put("", "shop.x").status()).isEqualTo(401);
-        assertThat(put(basic("seller"), "shop.x").status()).isEqualTo(403);
+        assertThat(put("", name).status()).isEqualTo(401);
+        assertThat(put(basic("seller"), name).status()).isEqualTo(403);
         assertThat(put(basic("seller"), "pricing.x").json().path("modifiedBy").asText()).isEqualTo("seller");
-        assertThat(put(token, "shop.x").json().path("modifiedBy").asText()).isEqualTo("pipeline");
-        assertThat(Files.readString(Path.of(Guarded.AUDIT_FILE))).contains("seller: rejected: PUT");
+        assertThat(put(token, name).json().path("modifiedBy").asText()).isEqualTo("pipeline");
+        assertThat(Files.readString(Path.of(Guarded.AUDIT_FILE))).contains("pipeline: put " + name);
     }
 
     @Test
