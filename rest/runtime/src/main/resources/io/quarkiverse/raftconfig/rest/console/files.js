@@ -248,7 +248,7 @@ export class Files extends Part {
                 ${wanted.source ? this.#field(wanted, 'commit') : nothing}
             </p>
             <p>${this.#checkbox(wanted, 'replace')}</p>
-            ${wanted.replace ? html`<p class="limit">${this.#field(wanted, 'maxRemovals', 'number')}</p>` : nothing}
+            ${wanted.replace ? html`<p class="limit">${this.#field(wanted, 'maxRemovals', 'numeric')}</p>` : nothing}
             ${OPTIONS.map((name) => html`<p>${this.#checkbox(wanted, name)}</p>`)}
             ${wanted.source ? html`<p>${this.#checkbox(wanted, 'overwrite')}</p>` : nothing}`;
     }
@@ -256,18 +256,13 @@ export class Files extends Part {
     /**
      * @param {Import} wanted
      * @param {'prefix' | 'source' | 'commit' | 'maxRemovals'} name
+     * @param {string} keyboard An input of the type `number` would turn a typo into an empty value, which is no limit.
      */
-    #field(wanted, name, type = 'text') {
+    #field(wanted, name, keyboard = 'text') {
         const changed = (/** @type {any} */ event) => this.read(wanted.file, { ...wanted, [name]: event.target.value.trim() });
         return html`<label>
             ${t(`import.${name}`)}
-            <input
-                type=${type}
-                min=${type === 'number' ? 0 : nothing}
-                spellcheck="false"
-                .value=${wanted[name] ?? ''}
-                @change=${changed}
-            />
+            <input type="text" inputmode=${keyboard} spellcheck="false" .value=${wanted[name] ?? ''} @change=${changed} />
         </label>`;
     }
 
