@@ -180,15 +180,21 @@ final class PlansPromise implements Promise, AutoCloseable {
         for (Planned its : planned) {
             List<Reply> histories = its.names.stream()
                     .map(it -> replica.ask(PATIENCE, "GET", API + "properties/" + it + "/history", null)).toList();
-            boolean isDone = histories.get(0).isSuccess();
-            assertThat(isDone || !its.isKnown).as("%s: %s", its, histories.get(0).body()).isTrue();
+            List<String> first = types(histories.get(0));
+            // A leader whose clock is ahead then finds that the end has passed, and drops the plan.
+            boolean isDropped = wereAllDown && its.at > 0 && its.until > 0
+                    && first.equals(its.types.subList(2, its.types.size()));
+            List<String> expected = isDropped || (first.isEmpty() && !its.isKnown) ? first : its.types;
             // It has begun once, and ended once.
-            assertThat(histories).as(its.toString()).allSatisfy(it -> assertThat(isDone ? it.json().path("revisions")
-                    .findValuesAsText("type") : List.of()).isEqualTo(isDone ? its.types : List.of()));
+            assertThat(histories).as(its.toString()).allSatisfy(it -> assertThat(types(it)).isEqualTo(expected));
             assertThat(histories.stream().map(it -> it.json().path("revisions").findValuesAsText("revision")).distinct())
                     .as("%s, together", its).hasSize(1);
         }
         planned.clear();
+    }
+
+    private static List<String> types(Reply history) {
+        return history.isSuccess() ? history.json().path("revisions").findValuesAsText("type") : List.of();
     }
 
     private static JsonNode get(Replica replica, String path) {
