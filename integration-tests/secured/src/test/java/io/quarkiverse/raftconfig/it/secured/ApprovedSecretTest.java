@@ -34,7 +34,8 @@ class ApprovedSecretTest {
         public Map<String, String> getConfigOverrides() {
             Map<String, String> settings = new HashMap<>(Map.of("quarkus.raft-config.names.approval", "payments.*",
                     "quarkus.raft-config.secrets.key", "only-for-the-tests-of-approved-secrets",
-                    "quarkus.log.handler.file.audit.path", AUDIT_FILE, "ALICE_PASSWORD", "alice"));
+                    "quarkus.log.handler.file.audit.path", AUDIT_FILE, "ALICE_PASSWORD", "alice",
+                    "quarkus.http.host", "localhost"));
             Map.of("writer", "raft-config-write", "seller", "sales").forEach((user, role) -> {
                 settings.put("quarkus.security.users.embedded.users." + user, "of " + user);
                 settings.put("quarkus.security.users.embedded.roles." + user, role);
