@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.files;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -21,8 +22,8 @@ public final class FileValues {
     /** The minimum size that a name or value counts for, because it needs more memory than its text. */
     private static final int EACH_BYTES = 32;
 
-    private final SortedMap<String, @Nullable String> byName = new TreeMap<>();
-    private final SortedMap<String, @Nullable String> ofSeveralProfiles = new TreeMap<>();
+    private final NavigableMap<String, @Nullable String> byName = new TreeMap<>();
+    private final NavigableMap<String, @Nullable String> ofSeveralProfiles = new TreeMap<>();
     /** The current document. Its condition may come last. */
     private final Map<String, @Nullable String> document = new LinkedHashMap<>();
     private final SpringDocuments spring = new SpringDocuments();
