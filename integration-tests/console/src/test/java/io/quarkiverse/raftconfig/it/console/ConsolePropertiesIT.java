@@ -249,12 +249,12 @@ class ConsolePropertiesIT {
 
     /** Whether its background is visible on that of the page. */
     private static boolean standsOut(Locator element, String pseudoElement) {
-        return (Boolean) element.evaluate("""
+        return Boolean.TRUE.equals(element.evaluate("""
                 (element, pseudoElement) => {
                     const own = getComputedStyle(element, pseudoElement).backgroundColor;
                     const isTransparent = /^rgba\\(.*, 0\\)$/.test(own);
                     return !isTransparent && own !== getComputedStyle(element.closest('.console')).backgroundColor;
-                }""", pseudoElement);
+                }""", pseudoElement));
     }
 
     @Test
