@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +28,6 @@ final class LiveJob {
 
     /** The scheduler looks for due jobs once a second, and ignores smaller units. */
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final long RETRY_MILLIS = 20;
-    /** A job that runs each second may always seem to be due. */
-    private static final int RETRIES_MAX = 100;
 
     /** At most one of them; none if the job is off. */
     record Times(@Nullable String cron, @Nullable Duration every) {
@@ -52,19 +50,24 @@ final class LiveJob {
     private final ScheduledExecutorService timer;
     private final Fixed fixed;
     private final Task task;
+    private final Function<String, Handover.Runs> runsOfCron;
     private final Instant notBefore;
     private final AtomicInteger running = new AtomicInteger();
     private final Rhythm rhythm;
     private Times wanted = Times.OFF;
     /** Null before the first {@link #use}. */
     private @Nullable Times used;
+    private Handover handover = new Handover(Instant.now(), Handover.Runs.NONE);
     private boolean isPaused;
+    private boolean isRetryPlanned;
 
-    LiveJob(Scheduler scheduler, ScheduledExecutorService timer, Fixed fixed, Task task) {
+    LiveJob(Scheduler scheduler, ScheduledExecutorService timer, Fixed fixed, Task task,
+            Function<String, Handover.Runs> runsOfCron) {
         this.scheduler = scheduler;
         this.timer = timer;
         this.fixed = fixed;
         this.task = task;
+        this.runsOfCron = runsOfCron;
         this.notBefore = thisSecond().plus(fixed.delay);
         this.rhythm = new Rhythm(notBefore);
     }
@@ -72,18 +75,22 @@ final class LiveJob {
     /** Never blocks. If a run is due, the scheduler starts that first, so the change may take a moment longer. */
     synchronized void use(Times times) {
         wanted = times;
-        replace(RETRIES_MAX);
+        handover = new Handover(Instant.now(), times.cron == null ? Handover.Runs.NONE : runsOfCron.apply(times.cron));
+        if (!isRetryPlanned) {
+            replace();
+        }
     }
 
-    private synchronized void replace(int retries) {
+    private void replace() {
         if (wanted.equals(used)) {
             return;
         }
         Trigger old = scheduler.getScheduledJob(fixed.identity);
         if (old != null && used != null) {
             isPaused = scheduler.isPaused(fixed.identity);
-            if (retries > 0 && !isPaused && scheduler.isRunning() && isDue(old)) {
-                var unused = timer.schedule(() -> replaceLater(retries - 1), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+            if (!isPaused && scheduler.isRunning() && handover.mustWait(nextRun(old), Instant.now())) {
+                var unused = timer.schedule(this::retry, Handover.RETRY.toMillis(), TimeUnit.MILLISECONDS);
+                isRetryPlanned = true;
                 return;
             }
             scheduler.unscheduleJob(fixed.identity);
@@ -93,21 +100,18 @@ final class LiveJob {
         used = wanted;
     }
 
-    private void replaceLater(int retries) {
+    private synchronized void retry() {
+        isRetryPlanned = false;
         try {
-            replace(retries);
+            replace();
         } catch (RuntimeException e) {
             RaftConfigLog.LOG.notScheduled(fixed.identity, e.getClass().getName());
         }
     }
 
-    /**
-     * A new cron trigger ignores the second in which it is created. So the old one must have started the run of that second.
-     */
-    private boolean isDue(Trigger trigger) {
+    private @Nullable Instant nextRun(Trigger trigger) {
         // Before its first run, the trigger of an interval reports the time of its second run.
-        Instant next = trigger.getPreviousFireTime() == null ? rhythm.next() : trigger.getNextFireTime();
-        return next != null && next.isBefore(Instant.now().plusMillis(RETRY_MILLIS));
+        return trigger.getPreviousFireTime() == null ? rhythm.next() : trigger.getNextFireTime();
     }
 
     private void schedule(Times times) {

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.platform;
 
 import java.time.Duration;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -13,12 +14,14 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 
 import com.cronutils.model.CronType;
+import com.cronutils.model.time.ExecutionTime;
 
 import io.quarkiverse.raftconfig.live.LiveExtension;
 import io.quarkiverse.raftconfig.live.LiveSetting;
 import io.quarkus.arc.Arc;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduler;
+import io.quarkus.scheduler.common.runtime.CronParser;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 import io.quarkus.scheduler.common.runtime.ScheduledMethod;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
@@ -56,7 +59,7 @@ public class LiveJobs implements LiveExtension {
             int number = 0;
             for (Scheduled schedule : method.getSchedules()) {
                 LiveJob.Fixed fixed = fixed(++number + "_" + method.getMethodDescription(), schedule);
-                LiveJob job = new LiveJob(scheduler, timer, fixed, task(method));
+                LiveJob job = new LiveJob(scheduler, timer, fixed, task(method), cron -> runs(cron, fixed.timeZone()));
                 job.use(times(schedule));
                 settings.add(new LiveSetting<>("the job " + fixed.identity(), () -> times(schedule), job::use));
             }
@@ -90,6 +93,12 @@ public class LiveJobs implements LiveExtension {
                     : "cron = \"" + schedule.cron() + "\" needs an expression in the syntax " + declared.getCronType())
                     + ", or off");
         }
+    }
+
+    private Handover.Runs runs(String cron, String timeZone) {
+        ExecutionTime times = ExecutionTime.forCron(new CronParser(declared.getCronType()).parse(cron));
+        ZoneId zone = timeZone.equals(Scheduled.DEFAULT_TIMEZONE) ? ZoneId.systemDefault() : ZoneId.of(timeZone);
+        return time -> times.nextExecution(time.atZone(zone)).map(ZonedDateTime::toInstant).orElse(null);
     }
 
     private static LiveJob.Fixed fixed(String defaultIdentity, Scheduled schedule) {

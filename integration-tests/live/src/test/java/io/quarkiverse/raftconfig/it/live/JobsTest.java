@@ -84,21 +84,20 @@ class JobsTest {
 
     @Test
     void constantChangesNeitherSkipNorRepeatARunOfACronJob() {
-        // Every other second: if the scheduler looks just before each full second, a job of each second is always due.
-        change("tick", "*/2 * * * * ?");
+        change("tick", "* * * * * ?");
         await().until(() -> !successesOf("tick").isEmpty());
         Instant first = successesOf("tick").get(0);
 
         AtomicInteger changes = new AtomicInteger();
-        await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(5)).until(() -> {
-            Api.set("jobs.tick", changes.incrementAndGet() % 2 == 0 ? "*/2 * * * * ?" : "0/2 * * * * ?");
-            return successesOf("tick").size() > 2;
+        await().pollInterval(Duration.ofMillis(5)).until(() -> {
+            Api.set("jobs.tick", changes.incrementAndGet() % 2 == 0 ? "* * * * * ?" : "0/1 * * * * ?");
+            return successesOf("tick").size() > 3;
         });
 
         List<Instant> ticks = successesOf("tick");
         Instant last = ticks.get(ticks.size() - 1);
-        assertThat(ticks).doesNotHaveDuplicates().containsAll(successesOf("control").stream()
-                .filter(it -> it.getEpochSecond() % 2 == 0 && it.isAfter(first) && it.isBefore(last)).toList());
+        assertThat(ticks).doesNotHaveDuplicates()
+                .containsAll(successesOf("control").stream().filter(it -> it.isAfter(first) && it.isBefore(last)).toList());
     }
 
     @Test
