@@ -62,10 +62,14 @@ public record Forms(Predicate<String> maps, Predicate<String> mapsOfElements, Pr
     /** All properties of lists and maps that are there in both forms. Their revisions decide which are hidden. */
     Set<String> inBothForms(Map<String, Property> properties) {
         Set<String> both = new HashSet<>();
-        properties.keySet().forEach(name -> wholes(name).stream().filter(properties::containsKey).forEach(it -> {
-            both.add(it);
-            both.add(name);
-        }));
+        for (String name : properties.keySet()) {
+            for (String whole : wholes(name)) {
+                if (properties.containsKey(whole)) {
+                    both.add(whole);
+                    both.add(name);
+                }
+            }
+        }
         return both;
     }
 

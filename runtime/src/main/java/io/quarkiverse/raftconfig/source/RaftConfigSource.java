@@ -131,7 +131,8 @@ public final class RaftConfigSource implements ConfigSource {
             return known.properties;
         }
         Set<String> found = forms.inBothForms(state.properties());
-        if (state instanceof SeenState seen) {
+        // Reads without this source come in between, and must not cause another search of the real state.
+        if (state instanceof SeenState seen && state != NOTHING) {
             bothForms = new BothForms(seen.version(), found);
         }
         return found;

@@ -25,6 +25,12 @@ public final class InternalNames {
         return name.startsWith("%") && (Plans.isPlan(name) || Proposal.isStored(name));
     }
 
+    /** Most states have none, and each write asks several times. So this only looks for the sign with which they begin. */
+    static boolean mayBeIn(NavigableMap<String, Property> properties) {
+        String first = properties.ceilingKey("%");
+        return first != null && first.startsWith("%");
+    }
+
     /** The property that a plan or a proposal with this name is about; {@code name} itself if it is an ordinary one. */
     public static String propertyOf(String name) {
         return name.startsWith("%") ? Plan.nameOf(Proposal.nameOf(name)) : name;
@@ -37,6 +43,9 @@ public final class InternalNames {
     }
 
     static ConfigTable without(long revision, TreePMap<String, Property> properties) {
+        if (!mayBeIn(properties)) {
+            return new ConfigTable(revision, properties);
+        }
         List<String> internal = PREFIXES.stream().flatMap(it -> ConfigTable.below(it, properties).keySet().stream())
                 .filter(InternalNames::contain).toList();
         return new ConfigTable(revision, internal.isEmpty() ? properties : properties.minusAll(internal));

@@ -207,7 +207,7 @@ public final class Plans {
      * of the format.
      */
     static void cancelEarlier(Edit edit) {
-        List<Property> plans = ofState(edit.table().byName()).toList();
+        List<Property> plans = below(Plan.PREFIXES_OF_STATE, edit.table().byName());
         if (plans.isEmpty()) {
             return;
         }
@@ -297,10 +297,11 @@ public final class Plans {
     }
 
     private static Stream<Property> stored(NavigableMap<String, Property> properties) {
-        return Plan.PREFIXES.stream().flatMap(it -> ConfigTable.below(it, properties).values().stream());
+        return below(Plan.PREFIXES, properties).stream();
     }
 
-    private static Stream<Property> ofState(TreePMap<String, Property> properties) {
-        return Plan.PREFIXES_OF_STATE.stream().flatMap(it -> ConfigTable.below(it, properties).values().stream());
+    private static List<Property> below(List<String> prefixes, NavigableMap<String, Property> properties) {
+        return !InternalNames.mayBeIn(properties) ? List.of()
+                : prefixes.stream().flatMap(it -> ConfigTable.below(it, properties).values().stream()).toList();
     }
 }

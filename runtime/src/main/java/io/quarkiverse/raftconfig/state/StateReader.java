@@ -30,7 +30,7 @@ final class StateReader {
      */
     static <T> T read(String what, byte[] bytes, Function<StateReader, T> reader) {
         try {
-            StateReader in = new StateReader(new ByteArrayInputStream(bytes));
+            StateReader in = new StateReader(new Unshared(bytes));
             T content = reader.apply(in);
             in.end();
             return content;
@@ -153,6 +153,19 @@ final class StateReader {
     void end() {
         if (next() >= 0) {
             throw new MalformedStateException("bytes follow the end");
+        }
+    }
+
+    /** Takes no lock for each byte. In a native executable, that lock took half of the time to decode a command. */
+    private static final class Unshared extends ByteArrayInputStream {
+        Unshared(byte[] bytes) {
+            super(bytes);
+        }
+
+        @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+        public int read() {
+            return pos < count ? buf[pos++] & 0xFF : -1;
         }
     }
 }

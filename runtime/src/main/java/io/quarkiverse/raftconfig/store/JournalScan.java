@@ -3,7 +3,11 @@ package io.quarkiverse.raftconfig.store;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,41 +23,60 @@ import io.quarkiverse.raftconfig.store.Disk.DiskFile;
  * later frame, an invalid sector within the incomplete frame, or an invalid first sector where the next frame would begin.
  */
 final class JournalScan {
+    private static final int SECTORS_PER_READ = 128;
+
     private final Disk disk;
     private final long epoch;
     private final String name;
     private final DiskFile file;
-    private final byte[] bytes;
     private final int sectors;
     private final @Nullable Sector[] parsed;
+    /** The bytes of the sectors of this epoch, by position. Most of a file is usually empty or older, and is not kept. */
+    private final Map<Integer, byte[]> contents = new HashMap<>();
+    private final BitSet zeros = new BitSet();
     private int position;
     private int lastFrameAt = -1;
     private boolean tailToCut;
 
-    private JournalScan(Disk disk, long epoch, DiskFile file, byte[] bytes) {
+    private JournalScan(Disk disk, long epoch, DiskFile file, int sectors) {
         this.disk = disk;
         this.epoch = epoch;
         this.name = Journal.file(epoch);
         this.file = file;
-        this.bytes = bytes;
-        this.sectors = bytes.length / Sector.BYTES;
+        this.sectors = sectors;
         this.parsed = new Sector[sectors];
-        for (int at = 0; at < sectors; at++) {
-            parsed[at] = Sector.read(bytes, at * Sector.BYTES);
-        }
     }
 
     /** @param files both journals */
     static JournalScan read(Disk disk, long epoch, List<DiskFile> files, int sectors) throws IOException {
         DiskFile file = files.get((int) (epoch % 2));
-        byte[] bytes = new byte[sectors * Sector.BYTES];
-        if (file.size() != bytes.length) {
-            throw Damage.inFile(disk, Journal.file(epoch), "it has " + file.size() + " bytes instead of " + bytes.length);
+        long size = (long) sectors * Sector.BYTES;
+        if (file.size() != size) {
+            throw Damage.inFile(disk, Journal.file(epoch), "it has " + file.size() + " bytes instead of " + size);
         }
-        file.read(0, ByteBuffer.wrap(bytes));
-        JournalScan scan = new JournalScan(disk, epoch, file, bytes);
+        JournalScan scan = new JournalScan(disk, epoch, file, sectors);
+        scan.readSectors();
         scan.refuseOtherEpochs();
         return scan;
+    }
+
+    private void readSectors() throws IOException {
+        byte[] buffer = new byte[SECTORS_PER_READ * Sector.BYTES];
+        for (int at = 0; at < sectors; at++) {
+            int from = at % SECTORS_PER_READ * Sector.BYTES;
+            if (from == 0) {
+                file.read((long) at * Sector.BYTES, ByteBuffer.wrap(buffer));
+            }
+            if (Sector.isZero(buffer, from)) {
+                zeros.set(at);
+                continue;
+            }
+            Sector sector = Sector.read(buffer, from);
+            parsed[at] = sector;
+            if (sector != null && sector.epoch() == epoch) {
+                contents.put(at, Arrays.copyOfRange(buffer, from, from + Sector.BYTES));
+            }
+        }
     }
 
     /** Whether a file of any length contains no sector of a journal. */
@@ -135,8 +158,11 @@ final class JournalScan {
      */
     void makeDurable() throws IOException {
         if (lastFrameAt >= 0) {
-            int from = lastFrameAt * Sector.BYTES;
-            file.write(from, ByteBuffer.wrap(bytes, from, (position - lastFrameAt) * Sector.BYTES));
+            ByteBuffer frame = ByteBuffer.allocate((position - lastFrameAt) * Sector.BYTES);
+            for (int at = lastFrameAt; at < position; at++) {
+                frame.put(content(at));
+            }
+            file.write((long) lastFrameAt * Sector.BYTES, frame.flip());
         }
         if (tailToCut) {
             Journal.clear(file, position, sectors);
@@ -159,6 +185,7 @@ final class JournalScan {
         return first;
     }
 
+    /** That of the frame at {@link #position}. */
     private byte[] payload(Sector first) {
         int length = first.payloadBytes();
         if (length < JournalFrame.BYTES_MIN || Sector.count(length) != first.count()) {
@@ -167,7 +194,7 @@ final class JournalScan {
         byte[] payload = new byte[length];
         for (int i = 0; i < first.count(); i++) {
             int from = i * Sector.PAYLOAD_BYTES;
-            System.arraycopy(bytes, first.start() + i * Sector.BYTES, payload, from,
+            System.arraycopy(content(position + i), Sector.HEADER_BYTES, payload, from,
                     Math.min(Sector.PAYLOAD_BYTES, length - from));
         }
         return payload;
@@ -208,8 +235,12 @@ final class JournalScan {
         return at < sectors ? parsed[at] : null;
     }
 
+    private byte[] content(int at) {
+        return Objects.requireNonNull(contents.get(at));
+    }
+
     private boolean isZero(int at) {
-        return Sector.isZero(bytes, at * Sector.BYTES);
+        return zeros.get(at);
     }
 
     private StoreDamagedException damaged(String what) {

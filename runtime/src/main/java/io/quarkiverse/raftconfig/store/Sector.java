@@ -8,10 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One sector of a journal, the largest unit that a disk writes completely or not at all. It names its frame and has a
  * checksum, so that a missing sector can be distinguished from a damaged one.
- *
- * @param start where its payload begins in the bytes from which it was read
  */
-record Sector(long epoch, long sequence, int number, int count, int payloadBytes, int start) {
+record Sector(long epoch, long sequence, int number, int count, int payloadBytes) {
 
     static final int BYTES = 512;
     static final int HEADER_BYTES = 32;
@@ -45,7 +43,7 @@ record Sector(long epoch, long sequence, int number, int count, int payloadBytes
         int count = header.getInt();
         int payloadBytes = header.getInt();
         long epoch = header.getLong();
-        return new Sector(epoch, header.getLong(), number, count, payloadBytes, at + HEADER_BYTES);
+        return new Sector(epoch, header.getLong(), number, count, payloadBytes);
     }
 
     /** Whether nothing was ever written there. */

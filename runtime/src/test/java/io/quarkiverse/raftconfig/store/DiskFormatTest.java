@@ -72,7 +72,7 @@ class DiskFormatTest {
         byte[] golden = Arrays.copyOf(
                 hex("1e07aade 00000001 00000002 000001e1 0000000000000003 0000000000000011 5a"), Sector.BYTES);
         assertThat(sector).isEqualTo(golden);
-        assertThat(Sector.read(golden, 0)).isEqualTo(new Sector(3, 17, 1, 2, 481, Sector.HEADER_BYTES));
+        assertThat(Sector.read(golden, 0)).isEqualTo(new Sector(3, 17, 1, 2, 481));
     }
 
     @Test
