@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.platform;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The scheduler starts a run up to a second late, and a new cron trigger ignores the second in which it is created. So the old
  * trigger has to start a run that was due before the change, and one that both schedules have. If both have a run in each
- * second, it may stay until they differ.
+ * second, it may stay until they differ. The price: a run that only the new schedule has is missed if the old trigger starts
+ * its
+ * last run at the very end of the second before.
  */
 final class Handover {
 
@@ -22,7 +25,7 @@ final class Handover {
     private static final int RETRIES_MAX = 200;
 
     interface Runs {
-        /** Those of a job that is off. And of an interval: its {@link Rhythm} takes over a run that is due. */
+        /** For a job that is off, and for an interval, whose {@link Rhythm} keeps a run that is due. */
         Runs NONE = time -> null;
 
         /** Null if there is none. */
@@ -30,19 +33,22 @@ final class Handover {
         Instant firstAfter(Instant time);
     }
 
-    private final Instant changedAt;
+    /** A little after the change, so that the scheduler does not start a run in the middle of a replacement. */
+    private final Instant endOfOld;
     private final Runs wanted;
     private @Nullable Instant awaited;
     private int retries;
 
     /** @param wanted the runs of the new schedule */
     Handover(Instant changedAt, Runs wanted) {
-        this.changedAt = changedAt;
+        this.endOfOld = changedAt.plus(RETRY);
         this.wanted = wanted;
     }
 
-    /** @param next the first run that the old trigger has not started; null if it has none */
-    boolean mustWait(@Nullable Instant next, Instant now) {
+    /** @param announced the first run that the old trigger has not started; null if it has none */
+    boolean mustWait(@Nullable Instant announced, Instant now) {
+        // After a run at 51.9, a cron trigger announces that of second 52 for 52.9.
+        Instant next = announced == null ? null : announced.truncatedTo(ChronoUnit.SECONDS);
         Instant soon = now.plus(MARGIN);
         if (next == null || next.isAfter(soon)) {
             return false;
@@ -50,6 +56,7 @@ final class Handover {
         retries = next.equals(awaited) ? retries + 1 : 0;
         awaited = next;
         Instant ofWanted = wanted.firstAfter(next.minusSeconds(1));
-        return retries < RETRIES_MAX && (!next.isAfter(changedAt) || (ofWanted != null && !ofWanted.isAfter(soon)));
+        boolean isInBoth = ofWanted != null && !ofWanted.isAfter(soon);
+        return retries < RETRIES_MAX && (isInBoth || !next.isAfter(endOfOld));
     }
 }

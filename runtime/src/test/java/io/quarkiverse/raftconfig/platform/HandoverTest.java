@@ -28,13 +28,13 @@ class HandoverTest {
 
     @ParameterizedTest
     @ValueSource(ints = { 1, 300, 999 })
-    void noRunIsLostOrRepeatedAndTheOldScheduleDecidesAtMostOneSecondInWhichTheyDiffer(int looksAt) {
+    void theRunsFollowTheOldScheduleAndThenTheNewOneAtTheLatestAfterTheirFirstDifference(int looksAt) {
         for (LongPredicate old : SCHEDULES) {
             for (LongPredicate wanted : SCHEDULES) {
                 for (long changedAt = 4_000; changedAt < 9_000; changedAt += 37) {
-                    long firstDifference = LongStream.range(changedAt / 1000 + 1, SECONDS)
+                    long firstDifference = LongStream.range((changedAt + Handover.RETRY.toMillis()) / 1000 + 1, SECONDS)
                             .filter(second -> old.test(second) != wanted.test(second)).findFirst().orElse(SECONDS);
-                    List<List<Long>> allowed = LongStream.of(changedAt / 1000, firstDifference)
+                    List<List<Long>> allowed = LongStream.rangeClosed(changedAt / 1000, firstDifference)
                             .mapToObj(last -> LongStream.range(1, SECONDS)
                                     .filter(second -> (second <= last ? old : wanted).test(second)).boxed().toList())
                             .toList();
@@ -49,6 +49,20 @@ class HandoverTest {
     @Test
     void aJobOfEachSecondLosesNoRunIfTheSchedulerLooksJustBeforeEachFullSecond() {
         assertThat(run(EACH, EACH, 4_200, 999).runs()).hasSize(SECONDS - 1).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aTriggerStaysIfItsRunIsAboutToStart() {
+        Handover handover = new Handover(Instant.ofEpochMilli(9_990), Handover.Runs.NONE);
+
+        assertThat(handover.mustWait(Instant.ofEpochSecond(10), Instant.ofEpochMilli(9_990))).isTrue();
+    }
+
+    @Test
+    void aRunIsDueFromTheBeginningOfItsSecondWhateverTheTriggerAnnounces() {
+        Handover handover = new Handover(Instant.ofEpochMilli(52_050), runs(EACH));
+
+        assertThat(handover.mustWait(Instant.ofEpochMilli(52_999), Instant.ofEpochMilli(52_050))).isTrue();
     }
 
     @Test

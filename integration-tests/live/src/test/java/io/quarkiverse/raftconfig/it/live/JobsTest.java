@@ -15,6 +15,8 @@ import jakarta.inject.Inject;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Scheduler;
@@ -82,22 +84,26 @@ class JobsTest {
         await().until(() -> runsOf("export") > 1);
     }
 
-    @Test
-    void constantChangesNeitherSkipNorRepeatARunOfACronJob() {
-        change("tick", "* * * * * ?");
+    /** A trigger with a run in each second may never be replaced. One with a run in every other second always is. */
+    @ParameterizedTest
+    @ValueSource(ints = { 1, 2 })
+    void constantChangesNeitherSkipNorRepeatARunOfACronJob(int seconds) {
+        jobs.successes.clear();
+        List<String> crons = List.of("*/" + seconds + " * * * * ?", "0/" + seconds + " * * * * ?");
+        change("tick", crons.get(0));
         await().until(() -> !successesOf("tick").isEmpty());
         Instant first = successesOf("tick").get(0);
 
         AtomicInteger changes = new AtomicInteger();
-        await().pollInterval(Duration.ofMillis(5)).until(() -> {
-            Api.set("jobs.tick", changes.incrementAndGet() % 2 == 0 ? "* * * * * ?" : "0/1 * * * * ?");
+        await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(5)).until(() -> {
+            Api.set("jobs.tick", crons.get(changes.incrementAndGet() % 2));
             return successesOf("tick").size() > 3;
         });
 
         List<Instant> ticks = successesOf("tick");
         Instant last = ticks.get(ticks.size() - 1);
-        assertThat(ticks).doesNotHaveDuplicates()
-                .containsAll(successesOf("control").stream().filter(it -> it.isAfter(first) && it.isBefore(last)).toList());
+        assertThat(ticks).doesNotHaveDuplicates().containsAll(successesOf("control").stream()
+                .filter(it -> it.getEpochSecond() % seconds == 0 && it.isAfter(first) && it.isBefore(last)).toList());
     }
 
     @Test
