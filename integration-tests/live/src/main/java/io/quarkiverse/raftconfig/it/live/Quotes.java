@@ -4,6 +4,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.enterprise.context.ApplicationScoped;
 
+import org.eclipse.microprofile.faulttolerance.Fallback;
 import org.eclipse.microprofile.faulttolerance.Retry;
 import org.eclipse.microprofile.faulttolerance.Timeout;
 
@@ -28,7 +29,12 @@ public class Quotes {
 
     @Retry(maxRetries = 2)
     @Timeout(500)
+    @Fallback(fallbackMethod = "last")
     public int fresh() {
         return computed.incrementAndGet();
+    }
+
+    int last() {
+        return computed.get();
     }
 }
