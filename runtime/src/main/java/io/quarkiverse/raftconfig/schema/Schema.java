@@ -173,10 +173,16 @@ public final class Schema {
      */
     public List<MappingRoot> notMappedBy(String name) {
         String plain = Name.of(name).withoutProfile();
-        List<MappingRoot> around = mappings.stream().filter(it -> it.contains(plain)).toList();
+        // Not a stream: each listing of names calls this for every stored one.
+        List<MappingRoot> around = new ArrayList<>();
+        for (MappingRoot mapping : mappings) {
+            if (mapping.contains(plain)) {
+                around.add(mapping);
+            }
+        }
         boolean known = around.isEmpty() || mappings.stream().anyMatch(it -> it.prefix().isEmpty())
                 || declarationsOf(name).stream().anyMatch(Declaration::mapped);
-        return known ? List.of() : around;
+        return known ? List.of() : List.copyOf(around);
     }
 
     /** Whether {@code name} is declared as a map anywhere. */

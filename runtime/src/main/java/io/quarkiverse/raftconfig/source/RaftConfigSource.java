@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.source;
 
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -171,7 +170,7 @@ public final class RaftConfigSource implements ConfigSource {
     }
 
     private Set<String> names(ApplicationState state) {
-        Set<String> names = new HashSet<>(shownIn(state).keySet());
+        Set<String> names = shownIn(state).keySet();
         names.removeIf(unlistedNames);
         return Collections.unmodifiableSet(names);
     }

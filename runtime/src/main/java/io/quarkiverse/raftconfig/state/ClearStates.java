@@ -3,9 +3,7 @@ package io.quarkiverse.raftconfig.state;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -113,7 +111,15 @@ public final class ClearStates {
     }
 
     static boolean hasEncrypted(Revision revision) {
-        return revision.changes().stream().flatMap(it -> Stream.of(it.before(), it.after())).filter(Objects::nonNull)
-                .anyMatch(it -> EncryptedValue.isEncrypted(it.value()));
+        for (PropertyChange change : revision.changes()) {
+            if (isEncrypted(change.before()) || isEncrypted(change.after())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isEncrypted(@Nullable Property property) {
+        return property != null && EncryptedValue.isEncrypted(property.value());
     }
 }

@@ -114,9 +114,11 @@ record Plan(String stored, String value, PlannedChange change, PlannedTime due, 
             // The first one: a profile may contain another.
             int profile = name.indexOf("--");
             return profile < 0 || profile > end ? name.substring(end + 1) : "%" + name.substring(profile + 2);
+        } else if (!isFormer(name)) {
+            return name;
         }
         Matcher parts = FORMER.matcher(name);
-        return isFormer(name) && parts.matches() ? nameIn(parts) : name;
+        return parts.matches() ? nameIn(parts) : name;
     }
 
     /** The name in the last two groups of a pattern. */

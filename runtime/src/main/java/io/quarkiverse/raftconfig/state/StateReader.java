@@ -157,13 +157,13 @@ final class StateReader {
     }
 
     /** Takes no lock for each byte. In a native executable, that lock took half of the time to decode a command. */
+    @SuppressWarnings({ "UnsynchronizedOverridesSynchronized", "InputStreamSlowMultibyteRead" }) // It inherits a fast one.
     private static final class Unshared extends ByteArrayInputStream {
         Unshared(byte[] bytes) {
             super(bytes);
         }
 
         @Override
-        @SuppressWarnings("UnsynchronizedOverridesSynchronized")
         public int read() {
             return pos < count ? buf[pos++] & 0xFF : -1;
         }
