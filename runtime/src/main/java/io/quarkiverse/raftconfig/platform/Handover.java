@@ -7,13 +7,11 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the trigger of a job can be replaced after a change, so that no run is lost. Not thread-safe.
+ * Decides when the trigger of a job can be replaced after a change. Not thread-safe.
  * <p>
  * The scheduler starts a run up to a second late, and a new cron trigger ignores the second in which it is created. So the old
- * trigger has to start a run that was due before the change, and one that both schedules have. If both have a run in each
- * second, it may stay until they differ. The price: a run that only the new schedule has is missed if the old trigger starts
- * its
- * last run at the very end of the second before.
+ * trigger stays for runs that were due before the change, and for runs that are in both schedules. One run can still be lost: a
+ * run of only the new schedule, one second after the last run of the old trigger.
  */
 final class Handover {
 
@@ -21,7 +19,10 @@ final class Handover {
     static final Duration RETRY = Duration.ofMillis(50);
     /** A replacement takes a moment, and must not end in the second of the next run. */
     private static final Duration MARGIN = Duration.ofMillis(500);
-    /** A trigger may never start the run that it announces, for instance when daylight saving time begins. */
+    /**
+     * Limits the wait for one run, in case a trigger does not start a run that it announces. The total wait has no limit while
+     * both schedules have a run in each second.
+     */
     private static final int RETRIES_MAX = 200;
 
     interface Runs {

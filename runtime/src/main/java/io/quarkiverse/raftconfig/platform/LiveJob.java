@@ -94,6 +94,7 @@ final class LiveJob {
                 return;
             }
             scheduler.unscheduleJob(fixed.identity);
+            used = Times.OFF;
             rhythm.ran(old.getPreviousFireTime());
         }
         schedule(wanted);

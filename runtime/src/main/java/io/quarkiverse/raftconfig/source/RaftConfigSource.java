@@ -130,7 +130,7 @@ public final class RaftConfigSource implements ConfigSource {
             return known.properties;
         }
         Set<String> found = forms.inBothForms(state.properties());
-        // Reads without this source come in between, and must not cause another search of the real state.
+        // The result for NOTHING would evict that for the real state.
         if (state instanceof SeenState seen && state != NOTHING) {
             bothForms = new BothForms(seen.version(), found);
         }

@@ -156,8 +156,8 @@ final class StateReader {
         }
     }
 
-    /** Takes no lock for each byte. In a native executable, that lock took half of the time to decode a command. */
-    @SuppressWarnings({ "UnsynchronizedOverridesSynchronized", "InputStreamSlowMultibyteRead" }) // It inherits a fast one.
+    /** Reads a byte without a lock. In a native executable, the lock took half of the time to decode a command. */
+    @SuppressWarnings({ "UnsynchronizedOverridesSynchronized", "InputStreamSlowMultibyteRead" }) // The inherited read is fast.
     private static final class Unshared extends ByteArrayInputStream {
         Unshared(byte[] bytes) {
             super(bytes);

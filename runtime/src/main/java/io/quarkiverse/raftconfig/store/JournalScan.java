@@ -185,7 +185,7 @@ final class JournalScan {
         return first;
     }
 
-    /** That of the frame at {@link #position}. */
+    /** Returns the payload of the frame at {@link #position}. */
     private byte[] payload(Sector first) {
         int length = first.payloadBytes();
         if (length < JournalFrame.BYTES_MIN || Sector.count(length) != first.count()) {

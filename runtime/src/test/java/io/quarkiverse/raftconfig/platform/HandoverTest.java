@@ -28,7 +28,7 @@ class HandoverTest {
 
     @ParameterizedTest
     @ValueSource(ints = { 1, 300, 999 })
-    void theRunsFollowTheOldScheduleAndThenTheNewOneAtTheLatestAfterTheirFirstDifference(int looksAt) {
+    void theNewScheduleAppliesAfterTheFirstDifferenceAtTheLatest(int looksAt) {
         for (LongPredicate old : SCHEDULES) {
             for (LongPredicate wanted : SCHEDULES) {
                 for (long changedAt = 4_000; changedAt < 9_000; changedAt += 37) {
@@ -47,7 +47,7 @@ class HandoverTest {
     }
 
     @Test
-    void aJobOfEachSecondLosesNoRunIfTheSchedulerLooksJustBeforeEachFullSecond() {
+    void aJobThatRunsEachSecondLosesNoRunIfTheSchedulerIsLate() {
         assertThat(run(EACH, EACH, 4_200, 999).runs()).hasSize(SECONDS - 1).doesNotHaveDuplicates();
     }
 

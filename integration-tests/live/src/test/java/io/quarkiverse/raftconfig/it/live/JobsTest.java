@@ -84,7 +84,7 @@ class JobsTest {
         await().until(() -> runsOf("export") > 1);
     }
 
-    /** A trigger with a run in each second may never be replaced. One with a run in every other second always is. */
+    /** With a run in each second, the old trigger might stay for the whole test. With every other second, it is replaced. */
     @ParameterizedTest
     @ValueSource(ints = { 1, 2 })
     void constantChangesNeitherSkipNorRepeatARunOfACronJob(int seconds) {
