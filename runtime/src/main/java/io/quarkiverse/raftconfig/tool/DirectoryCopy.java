@@ -36,8 +36,7 @@ final class DirectoryCopy {
     static Path of(Path directory, @Nullable Path target, Instant now) throws Recover.RefusedException {
         try {
             Path from = directory.toRealPath();
-            Path to = target != null ? target.toAbsolutePath()
-                    : from.resolveSibling(from.getFileName() + ".before-recovery-" + TIME.format(now));
+            Path to = target != null ? target.toAbsolutePath() : beside(from, now);
             if (Files.exists(to)) {
                 throw new Recover.RefusedException(to + " already exists. Choose another path with --backup. Nothing was "
                         + "changed.");
@@ -49,6 +48,16 @@ final class DirectoryCopy {
                     "No copy of the directory could be made: " + describe(e) + ". Nothing was changed. Use --backup to choose "
                             + "a path with enough space.");
         }
+    }
+
+    /** An earlier recovery may have been in the same second. */
+    private static Path beside(Path directory, Instant now) {
+        String name = directory.getFileName() + ".before-recovery-" + TIME.format(now);
+        Path free = directory.resolveSibling(name);
+        for (int number = 2; Files.exists(free); number++) {
+            free = directory.resolveSibling(name + "-" + number);
+        }
+        return free;
     }
 
     private static String describe(IOException e) {
