@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class HandoverTest {
     private static final int SECONDS = 20;
-    private static final LongPredicate EACH = second -> true;
-    private static final List<LongPredicate> SCHEDULES = List.of(EACH, second -> second % 2 == 0, second -> second % 2 == 1,
+    private static final List<LongPredicate> SCHEDULES = List.of(second -> true, second -> second % 2 == 0,
+            second -> second % 2 == 1,
             second -> second % 5 == 0, second -> second < 8, second -> second > 6, second -> false);
 
     /** The runs that were started, and the millisecond of the replacement: -1 if there was none. */
@@ -48,7 +48,7 @@ class HandoverTest {
 
     @Test
     void aJobThatRunsEachSecondLosesNoRunIfTheSchedulerIsLate() {
-        assertThat(run(EACH, EACH, 4_200, 999).runs()).hasSize(SECONDS - 1).doesNotHaveDuplicates();
+        assertThat(run(second -> true, second -> true, 4_200, 999).runs()).hasSize(SECONDS - 1).doesNotHaveDuplicates();
     }
 
     @Test
@@ -60,14 +60,14 @@ class HandoverTest {
 
     @Test
     void aRunIsDueFromTheBeginningOfItsSecondWhateverTheTriggerAnnounces() {
-        Handover handover = new Handover(Instant.ofEpochMilli(52_050), runs(EACH));
+        Handover handover = new Handover(Instant.ofEpochMilli(52_050), runs(second -> true));
 
         assertThat(handover.mustWait(Instant.ofEpochMilli(52_999), Instant.ofEpochMilli(52_050))).isTrue();
     }
 
     @Test
     void aTriggerIsReplacedAtOnceIfNoRunIsNear() {
-        assertThat(run(second -> second % 5 == 0, EACH, 7_200, 999).replacedAt()).isEqualTo(7_200);
+        assertThat(run(second -> second % 5 == 0, second -> true, 7_200, 999).replacedAt()).isEqualTo(7_200);
     }
 
     @Test
