@@ -30,7 +30,7 @@ final class StateReader {
      */
     static <T> T read(String what, byte[] bytes, Function<StateReader, T> reader) {
         try {
-            StateReader in = new StateReader(new Unshared(bytes));
+            StateReader in = new StateReader(new ByteArrayInputStream(bytes));
             T content = reader.apply(in);
             in.end();
             return content;
@@ -153,19 +153,6 @@ final class StateReader {
     void end() {
         if (next() >= 0) {
             throw new MalformedStateException("bytes follow the end");
-        }
-    }
-
-    /** Reads a byte without a lock. In a native executable, the lock took half of the time to decode a command. */
-    @SuppressWarnings({ "UnsynchronizedOverridesSynchronized", "InputStreamSlowMultibyteRead" }) // The inherited read is fast.
-    private static final class Unshared extends ByteArrayInputStream {
-        Unshared(byte[] bytes) {
-            super(bytes);
-        }
-
-        @Override
-        public int read() {
-            return pos < count ? buf[pos++] & 0xFF : -1;
         }
     }
 }
