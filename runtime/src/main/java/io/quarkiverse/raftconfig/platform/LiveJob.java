@@ -60,6 +60,7 @@ final class LiveJob {
     private Handover handover = new Handover(Instant.now(), Handover.Runs.NONE);
     private boolean isPaused;
     private boolean isRetryPlanned;
+    private volatile Instant skipsBefore = Instant.MIN;
 
     LiveJob(Scheduler scheduler, ScheduledExecutorService timer, Fixed fixed, Task task,
             Function<String, Handover.Runs> runsOfCron) {
@@ -133,10 +134,8 @@ final class LiveJob {
         }
         Instant next = rhythm.next();
         Duration delay = Duration.between(now, next == null ? notBefore : next);
-        // A job can only be paused when it is scheduled, and must not run in between.
-        Duration least = isPaused ? TICK.multipliedBy(2) : Duration.ZERO;
-        job.setDelayed((delay.compareTo(least) > 0 ? delay : least).toString());
-        SkipPredicate skip = used != null && fixed.concurrency == ConcurrentExecution.SKIP ? new Skip() : fixed.skip;
+        job.setDelayed((delay.isNegative() ? Duration.ZERO : delay).toString());
+        SkipPredicate skip = isPaused || (used != null && skipsConcurrentRuns()) ? new Skip() : fixed.skip;
         if (skip != null) {
             job.setSkipPredicate(skip);
         }
@@ -145,10 +144,26 @@ final class LiveJob {
         } else {
             job.setAsyncTask(it -> Uni.createFrom().completionStage(() -> invoke(it)));
         }
-        job.schedule();
         if (isPaused) {
-            scheduler.pause(fixed.identity);
+            scheduleAndPause(job);
+        } else {
+            job.schedule();
         }
+    }
+
+    /** A job can only be paused when it is scheduled, so {@link Skip} rejects a run that starts in between. */
+    private void scheduleAndPause(Scheduler.JobDefinition<?> job) {
+        skipsBefore = Instant.MAX;
+        try {
+            job.schedule();
+            scheduler.pause(fixed.identity);
+        } finally {
+            skipsBefore = Instant.now();
+        }
+    }
+
+    private boolean skipsConcurrentRuns() {
+        return fixed.concurrency == ConcurrentExecution.SKIP;
     }
 
     private CompletionStage<Void> invoke(ScheduledExecution execution) {
@@ -166,12 +181,13 @@ final class LiveJob {
         return Instant.now().truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** The scheduler only knows the runs that the present schedule has started. */
+    /** Adds what the scheduler forgets at a replacement: the pause, and the runs that an earlier schedule has started. */
     private final class Skip implements SkipPredicate {
         @Override
         public boolean test(ScheduledExecution execution) {
             SkipPredicate own = fixed.skip;
-            return (own != null && own.test(execution)) || running.get() > 0;
+            return execution.getFireTime().isBefore(skipsBefore) || (own != null && own.test(execution))
+                    || (skipsConcurrentRuns() && running.get() > 0);
         }
     }
 }

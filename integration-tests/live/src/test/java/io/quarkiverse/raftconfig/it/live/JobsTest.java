@@ -70,6 +70,19 @@ class JobsTest {
     }
 
     @Test
+    void aPausedJobThatIsChangedAndResumedAtOnceKeepsItsNextRun() {
+        change("tick", "0 0 12 * * ?");
+        scheduler.pause("tick");
+        Trigger changed = change("tick", "* * * * * ?");
+        await().until(() -> scheduler.isPaused("tick"));
+
+        scheduler.resume("tick");
+
+        assertThat(changed.getNextFireTime()).isBeforeOrEqualTo(Instant.now().plusSeconds(1));
+        await().until(() -> jobs.successes.stream().anyMatch(it -> changed.equals(it.getExecution().getTrigger())));
+    }
+
+    @Test
     void aRunInProgressStillPreventsTheNextOneAfterAChange() {
         change("export", "1s");
         await().until(() -> runsOf("export") == 1);
