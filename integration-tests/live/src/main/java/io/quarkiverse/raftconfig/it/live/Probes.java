@@ -79,6 +79,12 @@ public class Probes {
         return quotes.rate("EUR");
     }
 
+    @GET
+    @Path("fallback")
+    public String fallback() {
+        return quotes.fresh();
+    }
+
     @ApplicationScoped
     public static class Door {
         @ConfigProperty(name = "door.sign", defaultValue = "Hello")

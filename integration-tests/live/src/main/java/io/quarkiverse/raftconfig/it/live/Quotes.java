@@ -10,10 +10,11 @@ import org.eclipse.microprofile.faulttolerance.Timeout;
 
 import io.quarkus.cache.CacheResult;
 
-/** Each result says how many were computed so far. */
+/** Each rate and price says how many were computed so far. */
 @ApplicationScoped
 public class Quotes {
     private final AtomicInteger computed = new AtomicInteger();
+    private final AtomicInteger attempts = new AtomicInteger();
 
     /** Its cache is deployed with an expiry. */
     @CacheResult(cacheName = "rates")
@@ -27,14 +28,16 @@ public class Quotes {
         return computed.incrementAndGet();
     }
 
+    /** Always fails, so its callers get the result of {@link #last}. */
     @Retry(maxRetries = 2)
     @Timeout(500)
     @Fallback(fallbackMethod = "last")
-    public int fresh() {
-        return computed.incrementAndGet();
+    public String fresh() {
+        attempts.incrementAndGet();
+        throw new IllegalStateException("the exchange is closed");
     }
 
-    int last() {
-        return computed.get();
+    String last() {
+        return "the last quote, after " + attempts.getAndSet(0) + " attempts";
     }
 }

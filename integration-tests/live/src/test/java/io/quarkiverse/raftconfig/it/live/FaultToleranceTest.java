@@ -26,7 +26,7 @@ class FaultToleranceTest {
 
     @Test
     void itsSettingsCanBeStoredAndWaitForARestart() {
-        quotes.fresh();
+        assertThat(quotes.fresh()).endsWith("after 3 attempts");
         Map<String, String> values = Map.of(METHOD + "retry.max-retries", "5", METHOD + "timeout.unit", "seconds",
                 METHOD + "retry.jitter-unit", "micros", METHOD + "retry.enabled", "false",
                 "quarkus.fault-tolerance.global.timeout.value", "700", "quarkus.fault-tolerance.enabled", "false");
@@ -34,6 +34,7 @@ class FaultToleranceTest {
         values.forEach((name, value) -> assertThat(Api.set(name, value)).as(name).isEqualTo("restart"));
 
         assertThat(Api.restartPending()).containsAll(values.keySet());
+        assertThat(quotes.fresh()).endsWith("after 3 attempts");
     }
 
     @Test

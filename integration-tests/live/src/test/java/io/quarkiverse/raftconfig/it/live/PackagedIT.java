@@ -66,6 +66,11 @@ class PackagedIT {
         await().atMost(PATIENCE).until(() -> !probe("cache").equals(cached));
     }
 
+    @Test
+    void aFallbackMethodIsCalled() throws Exception {
+        assertThat(probe("fallback")).isEqualTo("the last quote, after 3 attempts");
+    }
+
     @ParameterizedTest
     @CsvSource({
             "hours.opens, noon, whole number",
