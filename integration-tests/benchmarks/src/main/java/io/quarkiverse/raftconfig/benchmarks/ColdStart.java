@@ -36,11 +36,8 @@ final class ColdStart {
 
     void measure(Subject subject, Duration warmUp) {
         ProcessHandle leader = subject.process(subject.leader());
-        try (HttpLoad toLeader = new HttpLoad(Subject.CONNECTIONS, List.of(subject.httpPort(subject.leader())),
-                subject.request())) {
-            long begun = System.nanoTime();
-            toLeader.write(0, "load.first", "1").toCompletableFuture().join();
-            print(subject, "the first write takes " + Percentiles.millis(Duration.ofNanos(System.nanoTime() - begun)));
+        try (HttpLoad toLeader = toLeader(subject)) {
+            print(subject, firstWrite(toLeader));
             print(subject, "the leader at rest: " + atRest(leader));
             try (PacedWrites writes = PacedWrites.start(PER_SECOND, 1, toLeader::write)) {
                 print(subject, "seconds 0 to 10: " + paced(leader, writes));
@@ -49,6 +46,28 @@ final class ColdStart {
             }
             print(subject, "warm: " + Writers.run(Subject.CONNECTIONS, warmUp, WINDOW, toLeader::write));
         }
+    }
+
+    /** Only the first writes and the warm ones, in half a minute. */
+    void measureBriefly(Subject subject) {
+        ProcessHandle leader = subject.process(subject.leader());
+        try (HttpLoad toLeader = toLeader(subject)) {
+            print(subject, firstWrite(toLeader));
+            try (PacedWrites writes = PacedWrites.start(PER_SECOND, 1, toLeader::write)) {
+                print(subject, "seconds 0 to 10: " + paced(leader, writes));
+            }
+            print(subject, "warm: " + Writers.run(Subject.CONNECTIONS, WINDOW.dividedBy(2), WINDOW, toLeader::write));
+        }
+    }
+
+    private static HttpLoad toLeader(Subject subject) {
+        return new HttpLoad(Subject.CONNECTIONS, List.of(subject.httpPort(subject.leader())), subject.request());
+    }
+
+    private static String firstWrite(HttpLoad load) {
+        long begun = System.nanoTime();
+        load.write(0, "load.first", "1").toCompletableFuture().join();
+        return "the first write takes " + Percentiles.millis(Duration.ofNanos(System.nanoTime() - begun));
     }
 
     /** After the first write, so that the leader is established. */

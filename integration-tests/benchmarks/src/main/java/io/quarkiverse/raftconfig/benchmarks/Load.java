@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -56,6 +57,7 @@ public final class Load {
             case "footprint" -> load.footprint(number(args, 1_000_000));
             case "followers" -> load.followers(number(args, 200), args.length < 3 ? 5 : Integer.parseInt(args[2]));
             case "cold" -> load.cold(seconds(args, 10));
+            case "in-turns" -> load.inTurns(number(args, 5));
             case "watch" -> load.watch(seconds(args, 20), args.length < 3 ? 1_000 : Integer.parseInt(args[2]));
             case "catch-up" -> load.catchUp(number(args, 3), args.length < 3 ? 180 : Integer.parseInt(args[2]));
             default -> {
@@ -71,6 +73,7 @@ public final class Load {
                                        Load footprint [writes]         disk and memory of three replicas while so much is written
                                        Load followers [followers] [processes]  changes on their way to many followers, also while nodes are killed
                                        Load cold [seconds]             writes to replicas that have just started, restart and are killed, and to etcd
+                                       Load in-turns [rounds]          short runs of the first and the warm writes, in turns with etcd
                                        Load watch [seconds] [watches]  from acknowledgement to event, with so many watches on one replica
                                        Load catch-up [rounds] [bytes]  writes while a follower is caught up by a snapshot, with values of up to so many bytes""");
                 System.exit(2);
@@ -274,27 +277,38 @@ public final class Load {
     /** @param warmUp with 64 writers, before their writes are counted */
     private void cold(Duration warmUp) throws IOException {
         ColdStart.rehearse();
+        withEachSubject(subject -> {
+            new ColdStart(out).measure(subject, warmUp);
+            try (Gaps gaps = new Gaps(subject, out)) {
+                gaps.measure();
+            }
+        });
+    }
+
+    /** The runs are short, so a change in the speed of the machine affects all subjects alike. */
+    private void inTurns(int rounds) throws IOException {
+        ColdStart.rehearse();
+        for (int round = 0; round < rounds; round++) {
+            withEachSubject(new ColdStart(out)::measureBriefly);
+        }
+    }
+
+    /** Starts one after the other, each with empty directories. */
+    private void withEachSubject(Consumer<Subject> measurement) throws IOException {
         if (EXECUTABLE.isPresent()) {
             try (Subject executable = Subject.of("executable", cluster("cold"))) {
-                measure(executable, warmUp);
+                measurement.accept(executable);
             }
         }
         try (Subject own = Subject.of("raft-config", cluster(APP, "cold"))) {
-            measure(own, warmUp);
+            measurement.accept(own);
         }
         if (!Etcd.isInstalled()) {
             out.println("etcd is not on the PATH, so nothing is compared with it");
             return;
         }
         try (Subject etcd = Etcd.start(Files.createTempDirectory(DIRECTORY, "etcd"))) {
-            measure(etcd, warmUp);
-        }
-    }
-
-    private void measure(Subject subject, Duration warmUp) {
-        new ColdStart(out).measure(subject, warmUp);
-        try (Gaps gaps = new Gaps(subject, out)) {
-            gaps.measure();
+            measurement.accept(etcd);
         }
     }
 
