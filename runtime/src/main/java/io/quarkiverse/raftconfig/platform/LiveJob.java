@@ -60,7 +60,8 @@ final class LiveJob {
     private Handover handover = new Handover(Instant.now(), Handover.Runs.NONE);
     private boolean isPaused;
     private boolean isRetryPlanned;
-    private volatile Instant skipsBefore = Instant.MIN;
+    /** Runs that start until then are skipped. {@code MAX} while a new trigger waits for its pause. */
+    private volatile Instant skipsUntil = Instant.MIN;
 
     LiveJob(Scheduler scheduler, ScheduledExecutorService timer, Fixed fixed, Task task,
             Function<String, Handover.Runs> runsOfCron) {
@@ -151,14 +152,14 @@ final class LiveJob {
         }
     }
 
-    /** A job can only be paused when it is scheduled, so {@link Skip} rejects a run that starts in between. */
+    /** The scheduler can't create a paused job, so {@link Skip} rejects a run that starts before the pause. */
     private void scheduleAndPause(Scheduler.JobDefinition<?> job) {
-        skipsBefore = Instant.MAX;
+        skipsUntil = Instant.MAX;
         try {
             job.schedule();
             scheduler.pause(fixed.identity);
         } finally {
-            skipsBefore = Instant.now();
+            skipsUntil = Instant.now();
         }
     }
 
@@ -186,7 +187,7 @@ final class LiveJob {
         @Override
         public boolean test(ScheduledExecution execution) {
             SkipPredicate own = fixed.skip;
-            return execution.getFireTime().isBefore(skipsBefore) || (own != null && own.test(execution))
+            return !execution.getFireTime().isAfter(skipsUntil) || (own != null && own.test(execution))
                     || (skipsConcurrentRuns() && running.get() > 0);
         }
     }

@@ -19,7 +19,7 @@ import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Scheduler;
 import io.quarkus.scheduler.Trigger;
 
-/** The moment between scheduling a job and pausing it is too short to meet with the real scheduler. */
+/** The moment between scheduling a job and pausing it is too short to test with the real scheduler. */
 class LiveJobTest {
     private final List<SkipPredicate> predicates = new ArrayList<>();
     private final List<Boolean> skipsBeforeThePause = new ArrayList<>();
@@ -28,7 +28,7 @@ class LiveJobTest {
     void aPausedJobSkipsOnlyTheRunsThatStartBeforeItsNewTriggerIsPaused() {
         LiveJob job = pausedJob();
         job.use(new LiveJob.Times(null, Duration.ofHours(1)));
-        Instant beforeThePause = Instant.now().minusMillis(1);
+        Instant beforeThePause = Instant.now();
 
         job.use(new LiveJob.Times(null, Duration.ofSeconds(1)));
 

@@ -48,7 +48,7 @@ final class ColdStart {
         }
     }
 
-    /** Only the first writes and the warm ones, in half a minute. */
+    /** Only the first writes and those of many writers, in half a minute. A JVM is still compiling at the end. */
     void measureBriefly(Subject subject) {
         ProcessHandle leader = subject.process(subject.leader());
         try (HttpLoad toLeader = toLeader(subject)) {
@@ -56,7 +56,8 @@ final class ColdStart {
             try (PacedWrites writes = PacedWrites.start(PER_SECOND, 1, toLeader::write)) {
                 print(subject, "seconds 0 to 10: " + paced(leader, writes));
             }
-            print(subject, "warm: " + Writers.run(Subject.CONNECTIONS, WINDOW.dividedBy(2), WINDOW, toLeader::write));
+            print(subject,
+                    "seconds 15 to 25: " + Writers.run(Subject.CONNECTIONS, WINDOW.dividedBy(2), WINDOW, toLeader::write));
         }
     }
 

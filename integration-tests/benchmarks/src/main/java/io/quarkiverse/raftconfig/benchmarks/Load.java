@@ -73,7 +73,7 @@ public final class Load {
                                        Load footprint [writes]         disk and memory of three replicas while so much is written
                                        Load followers [followers] [processes]  changes on their way to many followers, also while nodes are killed
                                        Load cold [seconds]             writes to replicas that have just started, restart and are killed, and to etcd
-                                       Load in-turns [rounds]          short runs of the first and the warm writes, in turns with etcd
+                                       Load in-turns [rounds]          short runs of writes, alternating with etcd
                                        Load watch [seconds] [watches]  from acknowledgement to event, with so many watches on one replica
                                        Load catch-up [rounds] [bytes]  writes while a follower is caught up by a snapshot, with values of up to so many bytes""");
                 System.exit(2);
@@ -293,7 +293,7 @@ public final class Load {
         }
     }
 
-    /** Starts one after the other, each with empty directories. */
+    /** Starts each subject with empty directories, one after the other. */
     private void withEachSubject(Consumer<Subject> measurement) throws IOException {
         if (EXECUTABLE.isPresent()) {
             try (Subject executable = Subject.of("executable", cluster("cold"))) {
