@@ -23,13 +23,14 @@ import io.smallrye.config.ConfigMapping;
 
 /**
  * Decides by the declarations of a class whether its bean can be created anew without harm. If in doubt, the bean keeps its
- * scope. It does not read
- * bytecode, so it does not see that a method assigns an injected field.
+ * scope. It does not read bytecode, so it does not see that a method assigns an injected field.
  */
 final class BeanClasses {
     private static final List<String> LIBRARIES = List.of("io.quarkus.", "io.smallrye.", "io.quarkiverse.raftconfig.runtime.",
             "io.quarkiverse.raftconfig.rest.runtime.");
     private static final DotName PATH = DotName.createSimple("jakarta.ws.rs.Path");
+    /** A stereotype without a scope. Quarkus puts it on classes that an extension has made beans, such as some resources. */
+    private static final DotName ADDED = DotName.createSimple("io.quarkus.arc.runtime.AdditionalBean");
     /** By the annotation, what happens once for an instance, or for one instance at a time. */
     private static final Map<String, String> ONCE = Map.of(
             "jakarta.annotation.PostConstruct", "it has @PostConstruct",
@@ -74,7 +75,8 @@ final class BeanClasses {
         if (type.isInterface() || Modifier.isAbstract(type.flags())) {
             return false;
         }
-        List<DotName> scopes = annotations.stream().map(AnnotationInstance::name).filter(state::givesScope).toList();
+        List<DotName> scopes = annotations.stream().map(AnnotationInstance::name)
+                .filter(it -> state.givesScope(it) && !it.equals(ADDED)).toList();
         if (!scopes.isEmpty()) {
             return scopes.equals(List.of(DotNames.APPLICATION_SCOPED)) || scopes.equals(List.of(DotNames.SINGLETON));
         }

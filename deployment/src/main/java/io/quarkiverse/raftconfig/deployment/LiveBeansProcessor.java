@@ -78,8 +78,7 @@ public final class LiveBeansProcessor {
         for (BeanInfo bean : beans.getContext().beans()) {
             boolean hasProxy = BuiltinScope.APPLICATION.is(bean.getScope());
             ClassInfo type = bean.isProducer() ? bean.getDeclaringBean().getImplClazz() : bean.getImplClazz();
-            if (bean.isSynthetic() || !classes.isOfApplication(type)
-                    || !(hasProxy || BuiltinScope.SINGLETON.is(bean.getScope()))) {
+            if (bean.isSynthetic() || !classes.isOfApplication(type) || !keepsItsInstance(bean, classes)) {
                 continue;
             }
             if (bean.isProducerMethod() && classes.hasPlainProperty(bean.getTarget().orElseThrow().asMethod())) {
@@ -93,6 +92,14 @@ public final class LiveBeansProcessor {
             LOG.infof("These beans keep their @ConfigProperty values until a restart. If a new instance of one does no harm, "
                     + "make it @ConfigScoped. Otherwise inject a LiveValue.%n\t- %s", String.join("\n\t- ", lines));
         }
+    }
+
+    /** The implementation of an interface with {@code @Path} is {@code @Dependent}, but Quarkus REST creates it only once. */
+    private static boolean keepsItsInstance(BeanInfo bean, BeanClasses classes) {
+        if (BuiltinScope.DEPENDENT.is(bean.getScope())) {
+            return bean.isClassBean() && classes.hasOneInstance(bean.getImplClazz(), bean.getImplClazz().declaredAnnotations());
+        }
+        return BuiltinScope.APPLICATION.is(bean.getScope()) || BuiltinScope.SINGLETON.is(bean.getScope());
     }
 
     @BuildStep
