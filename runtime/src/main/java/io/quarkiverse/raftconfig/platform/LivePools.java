@@ -49,11 +49,21 @@ public class LivePools implements LiveExtension, ExtensionStart {
 
         /** The minimum is never above the maximum, not even for a moment. */
         void use(Limits limits) {
-            AgroalConnectionPoolConfiguration pool = bean.get().getConfiguration().connectionPoolConfiguration();
+            AgroalDataSource source = bean.get();
+            AgroalConnectionPoolConfiguration pool = source.getConfiguration().connectionPoolConfiguration();
+            boolean shrinks = limits.max < pool.maxSize();
+            boolean grows = limits.min > pool.minSize();
             pool.setMinSize(Math.min(limits.min, pool.minSize()));
             pool.setMaxSize(limits.max);
             pool.setMinSize(limits.min);
             pool.setAcquisitionTimeout(limits.acquisition);
+            // Otherwise Agroal would give out idle connections above the maximum, and not open those of the minimum.
+            if (shrinks) {
+                source.flush(AgroalDataSource.FlushMode.IDLE);
+            }
+            if (grows) {
+                source.flush(AgroalDataSource.FlushMode.FILL);
+            }
         }
     }
 

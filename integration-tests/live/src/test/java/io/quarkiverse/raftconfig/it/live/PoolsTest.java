@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 
 import jakarta.inject.Inject;
@@ -53,6 +55,18 @@ class PoolsTest {
     }
 
     @Test
+    void aPoolOpensAndClosesConnectionsForItsNewSizes() throws SQLException {
+        try (Connection held = orders.getConnection()) {
+            Api.set("quarkus.datasource.jdbc.min-size", "4");
+            await().until(() -> sessions(held) == 4);
+
+            Api.set("quarkus.datasource.jdbc.min-size", "0");
+            Api.set("quarkus.datasource.jdbc.max-size", "1");
+            await().until(() -> sessions(held) == 1);
+        }
+    }
+
+    @Test
     void aNamedPoolFollowsItsOwnNameAndThatOfAnExpression() {
         assertThat(Api.set("archive.connections", "7")).isEqualTo("live");
         await().until(() -> limits(archive).maxSize() == 7);
@@ -91,6 +105,14 @@ class PoolsTest {
         for (String name : List.of("jdbc.url", "password", "jdbc.max-lifetime", "jdbc.new-connection-sql",
                 "other.jdbc.max-size")) {
             assertThat(Api.put("quarkus.datasource." + name, "1").expect(422).text()).contains("is protected");
+        }
+    }
+
+    private static int sessions(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery("select count(*) from information_schema.sessions")) {
+            result.next();
+            return result.getInt(1);
         }
     }
 
