@@ -46,6 +46,12 @@ final class Handover {
         this.wanted = wanted;
     }
 
+    /** A trigger runs once a second at most. One with a shorter interval announces runs that it will not start. */
+    static @Nullable Instant nextRun(Instant previous, @Nullable Instant announced) {
+        Instant earliest = previous.plusSeconds(1);
+        return announced != null && announced.isBefore(earliest) ? earliest : announced;
+    }
+
     /** @param announced the first run that the old trigger has not started; null if it has none */
     boolean mustWait(@Nullable Instant announced, Instant now) {
         // After a run at 51.9, a cron trigger announces that of second 52 for 52.9.

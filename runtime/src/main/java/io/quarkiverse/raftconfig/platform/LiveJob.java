@@ -60,6 +60,7 @@ final class LiveJob {
     private Handover handover = new Handover(Instant.now(), Handover.Runs.NONE);
     private boolean isPaused;
     private boolean isRetryPlanned;
+    private boolean isStopped;
     /** Runs that start until then are skipped. {@code MAX} while a new trigger waits for its pause. */
     private volatile Instant skipsUntil = Instant.MIN;
 
@@ -83,8 +84,13 @@ final class LiveJob {
         }
     }
 
+    /** Gives up a replacement that still waits, because the scheduler is about to be destroyed. */
+    synchronized void stop() {
+        isStopped = true;
+    }
+
     private void replace() {
-        if (wanted.equals(used)) {
+        if (isStopped || wanted.equals(used)) {
             return;
         }
         Trigger old = scheduler.getScheduledJob(fixed.identity);
@@ -113,8 +119,9 @@ final class LiveJob {
     }
 
     private @Nullable Instant nextRun(Trigger trigger) {
+        Instant previous = trigger.getPreviousFireTime();
         // Before its first run, the trigger of an interval reports the time of its second run.
-        return trigger.getPreviousFireTime() == null ? rhythm.next() : trigger.getNextFireTime();
+        return previous == null ? rhythm.next() : Handover.nextRun(previous, trigger.getNextFireTime());
     }
 
     private void schedule(Times times) {

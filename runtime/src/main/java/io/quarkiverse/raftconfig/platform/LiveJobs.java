@@ -6,12 +6,18 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 
 import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
+
+import org.jspecify.annotations.Nullable;
 
 import com.cronutils.model.CronType;
 import com.cronutils.model.time.ExecutionTime;
@@ -21,7 +27,6 @@ import io.quarkiverse.raftconfig.live.LiveSetting;
 import io.quarkus.arc.Arc;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduler;
-import io.quarkus.scheduler.common.runtime.CronParser;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 import io.quarkus.scheduler.common.runtime.ScheduledMethod;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
@@ -35,6 +40,7 @@ public class LiveJobs implements LiveExtension {
 
     private final SchedulerContext declared;
     private final ScheduledExecutorService timer;
+    private final List<LiveJob> jobs = new CopyOnWriteArrayList<>();
 
     LiveJobs(BeanManager beans, ScheduledExecutorService timer) {
         // An injection point would get the alternative.
@@ -60,11 +66,17 @@ public class LiveJobs implements LiveExtension {
             for (Scheduled schedule : method.getSchedules()) {
                 LiveJob.Fixed fixed = fixed(++number + "_" + method.getMethodDescription(), schedule);
                 LiveJob job = new LiveJob(scheduler, timer, fixed, task(method), cron -> runs(cron, fixed.timeZone()));
-                job.use(times(schedule));
-                settings.add(new LiveSetting<>("the job " + fixed.identity(), () -> times(schedule), job::use));
+                LiveJob.Times first = times(schedule, null);
+                job.use(first);
+                jobs.add(job);
+                settings.add(new LiveSetting<>("the job " + fixed.identity(), () -> times(schedule, first), job::use));
             }
         }
         return settings;
+    }
+
+    void stop(@Observes @BeforeDestroyed(ApplicationScoped.class) Object event) {
+        jobs.forEach(LiveJob::stop);
     }
 
     /** A method is hidden as a whole, so that its jobs have the same numbers in their identities. */
@@ -74,7 +86,10 @@ public class LiveJobs implements LiveExtension {
                         .anyMatch(it -> SchedulerUtils.isConfigValue(it.cron().isEmpty() ? it.every() : it.cron()));
     }
 
-    private LiveJob.Times times(Scheduled schedule) {
+    /**
+     * @param first the times of the start, or null during it. They are only parsed, so that the application starts as before
+     */
+    private LiveJob.Times times(Scheduled schedule, LiveJob.@Nullable Times first) {
         try {
             if (schedule.cron().isEmpty()) {
                 OptionalLong every = SchedulerUtils.parseEveryAsMillis(schedule);
@@ -84,19 +99,22 @@ public class LiveJobs implements LiveExtension {
             if (SchedulerUtils.isOff(cron)) {
                 return LiveJob.Times.OFF;
             }
-            SchedulerStart.parseCron(cron, declared);
+            if (first == null || cron.equals(first.cron())) {
+                SchedulerStart.parseCron(cron, declared);
+            } else {
+                SchedulerStart.tryCron(cron, declared);
+            }
             return new LiveJob.Times(cron, null);
         } catch (RuntimeException e) {
             // Its message may contain the value.
             throw new IllegalArgumentException("@Scheduled with " + (schedule.cron().isEmpty()
-                    ? "every = \"" + schedule.every() + "\" needs a duration such as 10s"
-                    : "cron = \"" + schedule.cron() + "\" needs an expression in the syntax " + declared.getCronType())
-                    + ", or off");
+                    ? "every = \"" + schedule.every() + "\" needs a duration such as 10s, or off"
+                    : "cron = \"" + schedule.cron() + "\" needs " + SchedulerStart.cronExpected(declared)));
         }
     }
 
     private Handover.Runs runs(String cron, String timeZone) {
-        ExecutionTime times = ExecutionTime.forCron(new CronParser(declared.getCronType()).parse(cron));
+        ExecutionTime times = SchedulerStart.parseCron(cron, declared);
         ZoneId zone = timeZone.equals(Scheduled.DEFAULT_TIMEZONE) ? ZoneId.systemDefault() : ZoneId.of(timeZone);
         return time -> times.nextExecution(time.atZone(zone)).map(ZonedDateTime::toInstant).orElse(null);
     }

@@ -1,8 +1,14 @@
 package io.quarkiverse.raftconfig.platform;
 
 import java.time.Duration;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+
+import com.cronutils.model.time.ExecutionTime;
 
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkus.scheduler.Scheduled;
@@ -14,6 +20,7 @@ import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
 public class SchedulerStart implements ExtensionStart {
 
     private static final String DURATION = "a duration such as 10s, 5m or PT1H";
+    private static final int MONTHS_OF_LEAP_CYCLE = 48;
 
     private final SchedulerContext context;
 
@@ -29,8 +36,8 @@ public class SchedulerStart implements ExtensionStart {
 
     private Stream<Step> steps(String method, Scheduled schedule) {
         return Stream.of(
-                step(method, "cron", schedule.cron(), "a cron expression in the syntax " + context.getCronType() + ", or off",
-                        () -> parseCron(SchedulerUtils.lookUpPropertyValue(schedule.cron()), context)),
+                step(method, "cron", schedule.cron(), cronExpected(context),
+                        () -> tryCron(SchedulerUtils.lookUpPropertyValue(schedule.cron()), context)),
                 step(method, "every", schedule.every(), DURATION + ", or off",
                         () -> SchedulerUtils.parseEveryAsMillis(schedule)),
                 step(method, "delayed", schedule.delayed(), DURATION, () -> SchedulerUtils.parseDelayedAsMillis(schedule)),
@@ -52,9 +59,31 @@ public class SchedulerStart implements ExtensionStart {
                 : Stream.empty();
     }
 
-    static void parseCron(String cron, SchedulerContext context) {
-        if (!SchedulerUtils.isOff(cron)) {
-            new CronParser(context.getCronType()).parse(cron);
+    static String cronExpected(SchedulerContext context) {
+        return "a cron expression in the syntax " + context.getCronType()
+                + " that the scheduler can evaluate in every month, or off";
+    }
+
+    static ExecutionTime parseCron(String cron, SchedulerContext context) {
+        return ExecutionTime.forCron(new CronParser(context.getCronType()).parse(cron));
+    }
+
+    /**
+     * The parser accepts expressions for which a trigger throws in some months, such as {@code 0 0 0 31W * ?}.
+     * The scheduler then stops all jobs until the next start.
+     */
+    static void tryCron(String cron, SchedulerContext context) {
+        if (SchedulerUtils.isOff(cron)) {
+            return;
+        }
+        ExecutionTime times = parseCron(cron, context);
+        ZonedDateTime first = YearMonth.now(ZoneOffset.UTC).atDay(1).atStartOfDay(ZoneOffset.UTC);
+        for (int month = 0; month < MONTHS_OF_LEAP_CYCLE; month++) {
+            Optional<ZonedDateTime> last = times.lastExecution(first.plusMonths(month));
+            Optional<ZonedDateTime> next = times.nextExecution(first.plusMonths(month));
+            if (last.isEmpty() && next.isEmpty()) {
+                return; // It never runs, and each search for a run takes long.
+            }
         }
     }
 }

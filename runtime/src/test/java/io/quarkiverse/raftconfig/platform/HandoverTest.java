@@ -47,6 +47,16 @@ class HandoverTest {
     }
 
     @Test
+    void anIntervalBelowASecondDoesNotDelayAChangeAfterItsRun() {
+        Instant run = Instant.parse("2026-01-01T00:00:12Z");
+        Instant change = run.plusMillis(600);
+
+        Instant next = Handover.nextRun(run, run.plusMillis(500));
+
+        assertThat(new Handover(change, Handover.Runs.NONE).mustWait(next, change)).isFalse();
+    }
+
+    @Test
     void aJobThatRunsEachSecondLosesNoRunIfTheSchedulerIsLate() {
         assertThat(run(second -> true, second -> true, 4_200, 999).runs()).hasSize(SECONDS - 1).doesNotHaveDuplicates();
     }

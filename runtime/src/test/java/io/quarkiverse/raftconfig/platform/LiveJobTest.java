@@ -19,14 +19,16 @@ import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Scheduler;
 import io.quarkus.scheduler.Trigger;
 
-/** The moment between scheduling a job and pausing it is too short to test with the real scheduler. */
+/** Moments that are too short to test with the real scheduler. */
 class LiveJobTest {
     private final List<SkipPredicate> predicates = new ArrayList<>();
     private final List<Boolean> skipsBeforeThePause = new ArrayList<>();
+    private final List<String> calls = new ArrayList<>();
+    private final List<Runnable> retries = new ArrayList<>();
 
     @Test
     void aPausedJobSkipsOnlyTheRunsThatStartBeforeItsNewTriggerIsPaused() {
-        LiveJob job = pausedJob();
+        LiveJob job = job(true);
         job.use(new LiveJob.Times(null, Duration.ofHours(1)));
         Instant beforeThePause = Instant.now();
 
@@ -37,15 +39,38 @@ class LiveJobTest {
         assertThat(predicates.get(0).test(firedAt(Instant.now().plusMillis(1)))).as("after a resume").isFalse();
     }
 
-    private LiveJob pausedJob() {
-        Scheduler scheduler = fake(Scheduler.class, (self, method, arguments) -> switch (method.getName()) {
-            case "isPaused" -> true;
-            case "getScheduledJob" -> fake(Trigger.class, (trigger, any, none) -> null);
-            case "newJob" -> definition();
-            case "pause" -> skipsBeforeThePause.add(predicates.get(0).test(firedAt(Instant.now())));
-            default -> null;
+    @Test
+    void aReplacementThatStillWaitsAtTheStopLeavesTheSchedulerAlone() {
+        // given a change that waits for a run that is due
+        LiveJob job = job(false);
+        job.use(new LiveJob.Times(null, Duration.ofHours(1)));
+        job.use(LiveJob.Times.OFF);
+        calls.clear();
+
+        job.stop();
+        retries.get(0).run();
+
+        assertThat(calls).isEmpty();
+    }
+
+    /** Its triggers never run. */
+    private LiveJob job(boolean isPaused) {
+        Scheduler scheduler = fake(Scheduler.class, (self, method, arguments) -> {
+            calls.add(method.getName());
+            return switch (method.getName()) {
+                case "isPaused" -> isPaused;
+                case "isRunning" -> true;
+                case "getScheduledJob" -> fake(Trigger.class, (trigger, any, none) -> null);
+                case "newJob" -> definition();
+                case "pause" -> skipsBeforeThePause.add(predicates.get(0).test(firedAt(Instant.now())));
+                default -> null;
+            };
         });
-        return new LiveJob(scheduler, fake(ScheduledExecutorService.class, (timer, any, arguments) -> null),
+        ScheduledExecutorService timer = fake(ScheduledExecutorService.class, (self, schedule, arguments) -> {
+            retries.add((Runnable) arguments[0]);
+            return null;
+        });
+        return new LiveJob(scheduler, timer,
                 new LiveJob.Fixed("report", Duration.ZERO, "", "", "", ConcurrentExecution.PROCEED, null),
                 new LiveJob.Task(execution -> CompletableFuture.completedStage(null), false, false),
                 cron -> Handover.Runs.NONE);

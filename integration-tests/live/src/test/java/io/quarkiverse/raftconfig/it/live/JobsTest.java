@@ -138,6 +138,19 @@ class JobsTest {
         Api.put("jobs.tick", "*/5 * * * *").expect(422);
     }
 
+    /** The parser accepts them. But in some month the trigger throws, and the scheduler then runs no job any more. */
+    @ParameterizedTest
+    @ValueSource(strings = { "0 0 0 31W * ?", "0 0 0 29W * ?", "0 0 0 30W 4 ?", "0 0 0 ? * FRI-MON/2" })
+    void aCronThatWouldStopTheSchedulerIsRejected(String cron) {
+        assertThat(Api.put("jobs.tick", cron).expect(422).text()).contains("in every month");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "0 0 0 LW * ?", "0 0 0 29 2 ?", "0 0 0 30 2 ?", "0 0 0 1 1 ? 2099" })
+    void aCronThatRunsRarelyOrNeverIsAccepted(String cron) {
+        assertThat(change("tick", cron).getId()).isEqualTo("tick");
+    }
+
     /** Returns when the scheduler has the new schedule. */
     private Trigger change(String identity, String schedule) {
         Trigger before = scheduler.getScheduledJob(identity);
