@@ -155,7 +155,7 @@ final class BeanClasses {
         MethodInfo inherited = classes.size() < 2 ? null : classes.get(1).method("<init>");
         if (!isResource(type) || type.hasDeclaredAnnotation(DotNames.NAMED)) {
             return "it is a singleton, whose users may rely on having no proxy";
-        } else if (type.isRecord() || type.isSealed()
+        } else if (type.isRecord() || type.isSealed() || !type.typeParameters().isEmpty()
                 || (classes.size() > 1 && (inherited == null || Modifier.isPrivate(inherited.flags())))) {
             return "it is a singleton that can't have a proxy";
         }
