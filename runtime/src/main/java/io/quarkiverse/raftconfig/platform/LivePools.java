@@ -51,16 +51,12 @@ public class LivePools implements LiveExtension, ExtensionStart {
         void use(Limits limits) {
             AgroalDataSource source = bean.get();
             AgroalConnectionPoolConfiguration pool = source.getConfiguration().connectionPoolConfiguration();
-            boolean shrinks = limits.max < pool.maxSize();
             boolean grows = limits.min > pool.minSize();
             pool.setMinSize(Math.min(limits.min, pool.minSize()));
             pool.setMaxSize(limits.max);
             pool.setMinSize(limits.min);
             pool.setAcquisitionTimeout(limits.acquisition);
-            // Otherwise Agroal would give out idle connections above the maximum, and not open those of the minimum.
-            if (shrinks) {
-                source.flush(AgroalDataSource.FlushMode.IDLE);
-            }
+            // A smaller pool is not flushed: that would also close the idle connections below its new maximum.
             if (grows) {
                 source.flush(AgroalDataSource.FlushMode.FILL);
             }

@@ -55,14 +55,17 @@ class PoolsTest {
     }
 
     @Test
-    void aPoolOpensAndClosesConnectionsForItsNewSizes() throws SQLException {
+    void aPoolOpensItsNewMinimumAndClosesConnectionsAboveItsNewMaximumWhenTheyReturn() throws SQLException {
         try (Connection held = orders.getConnection()) {
             Api.set("quarkus.datasource.jdbc.min-size", "4");
             await().until(() -> sessions(held) == 4);
 
             Api.set("quarkus.datasource.jdbc.min-size", "0");
-            Api.set("quarkus.datasource.jdbc.max-size", "1");
-            await().until(() -> sessions(held) == 1);
+            Api.set("quarkus.datasource.jdbc.max-size", "2");
+            await().until(() -> {
+                orders.getConnection().close();
+                return sessions(held) == 2;
+            });
         }
     }
 
