@@ -61,7 +61,7 @@ final class LiveJob {
     private boolean isPaused;
     private boolean isRetryPlanned;
     private boolean isStopped;
-    /** Runs that start until then are skipped. {@code MAX} while a new trigger waits for its pause. */
+    /** Runs that start at or before this time are skipped. {@code MAX} while a new trigger waits for its pause. */
     private volatile Instant skipsUntil = Instant.MIN;
 
     LiveJob(Scheduler scheduler, ScheduledExecutorService timer, Fixed fixed, Task task,

@@ -5,6 +5,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
@@ -87,7 +88,7 @@ public class LiveJobs implements LiveExtension {
     }
 
     /**
-     * @param first the times of the start, or null during it. They are only parsed, so that the application starts as before
+     * @param first the schedule of the start; null during the start. It is only parsed, as it is without this class
      */
     private LiveJob.Times times(Scheduled schedule, LiveJob.@Nullable Times first) {
         try {
@@ -96,25 +97,25 @@ public class LiveJobs implements LiveExtension {
                 return every.isEmpty() ? LiveJob.Times.OFF : new LiveJob.Times(null, Duration.ofMillis(every.getAsLong()));
             }
             String cron = SchedulerUtils.lookUpPropertyValue(schedule.cron());
-            if (SchedulerUtils.isOff(cron)) {
+            ExecutionTime times = SchedulerStart.parseCron(cron, declared);
+            if (times == null) {
                 return LiveJob.Times.OFF;
-            }
-            if (first == null || cron.equals(first.cron())) {
-                SchedulerStart.parseCron(cron, declared);
-            } else {
-                SchedulerStart.tryCron(cron, declared);
+            } else if (first != null && !cron.equals(first.cron())) {
+                SchedulerStart.evaluate(times);
             }
             return new LiveJob.Times(cron, null);
         } catch (RuntimeException e) {
             // Its message may contain the value.
             throw new IllegalArgumentException("@Scheduled with " + (schedule.cron().isEmpty()
-                    ? "every = \"" + schedule.every() + "\" needs a duration such as 10s, or off"
-                    : "cron = \"" + schedule.cron() + "\" needs " + SchedulerStart.cronExpected(declared)));
+                    ? "every = \"" + schedule.every() + "\" needs a duration such as 10s"
+                    : "cron = \"" + schedule.cron() + "\" needs an expression in the syntax " + declared.getCronType() + " "
+                            + SchedulerStart.IN_EVERY_MONTH)
+                    + ", or off");
         }
     }
 
     private Handover.Runs runs(String cron, String timeZone) {
-        ExecutionTime times = SchedulerStart.parseCron(cron, declared);
+        ExecutionTime times = Objects.requireNonNull(SchedulerStart.parseCron(cron, declared));
         ZoneId zone = timeZone.equals(Scheduled.DEFAULT_TIMEZONE) ? ZoneId.systemDefault() : ZoneId.of(timeZone);
         return time -> times.nextExecution(time.atZone(zone)).map(ZonedDateTime::toInstant).orElse(null);
     }

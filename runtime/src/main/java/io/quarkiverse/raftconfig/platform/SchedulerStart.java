@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import com.cronutils.model.time.ExecutionTime;
 
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
@@ -19,6 +21,7 @@ import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
 /** Gives the attributes of each {@code @Scheduled} to the parsers of the scheduler. */
 public class SchedulerStart implements ExtensionStart {
 
+    static final String IN_EVERY_MONTH = "that the scheduler can evaluate in every month";
     private static final String DURATION = "a duration such as 10s, 5m or PT1H";
     private static final int MONTHS_OF_LEAP_CYCLE = 48;
 
@@ -36,8 +39,9 @@ public class SchedulerStart implements ExtensionStart {
 
     private Stream<Step> steps(String method, Scheduled schedule) {
         return Stream.of(
-                step(method, "cron", schedule.cron(), cronExpected(context),
-                        () -> tryCron(SchedulerUtils.lookUpPropertyValue(schedule.cron()), context)),
+                step(method, "cron", schedule.cron(), "a cron expression in the syntax " + context.getCronType() + ", or off",
+                        () -> parseCron(SchedulerUtils.lookUpPropertyValue(schedule.cron()), context)),
+                step(method, "cron", schedule.cron(), "a cron expression " + IN_EVERY_MONTH, () -> evaluateCron(schedule)),
                 step(method, "every", schedule.every(), DURATION + ", or off",
                         () -> SchedulerUtils.parseEveryAsMillis(schedule)),
                 step(method, "delayed", schedule.delayed(), DURATION, () -> SchedulerUtils.parseDelayedAsMillis(schedule)),
@@ -59,24 +63,29 @@ public class SchedulerStart implements ExtensionStart {
                 : Stream.empty();
     }
 
-    static String cronExpected(SchedulerContext context) {
-        return "a cron expression in the syntax " + context.getCronType()
-                + " that the scheduler can evaluate in every month, or off";
+    /** Null if it is off. */
+    static @Nullable ExecutionTime parseCron(String cron, SchedulerContext context) {
+        return SchedulerUtils.isOff(cron) ? null : ExecutionTime.forCron(new CronParser(context.getCronType()).parse(cron));
     }
 
-    static ExecutionTime parseCron(String cron, SchedulerContext context) {
-        return ExecutionTime.forCron(new CronParser(context.getCronType()).parse(cron));
+    /** A step of its own: if a deployed value fails it, new values are still parsed. Quartz has other triggers. */
+    private void evaluateCron(Scheduled schedule) {
+        ExecutionTime times;
+        try {
+            times = parseCron(SchedulerUtils.lookUpPropertyValue(schedule.cron()), context);
+        } catch (RuntimeException e) {
+            return; // The step that parses reports it.
+        }
+        if (times != null && context.matchesImplementation(schedule, Scheduled.SIMPLE)) {
+            evaluate(times);
+        }
     }
 
     /**
      * The parser accepts expressions for which a trigger throws in some months, such as {@code 0 0 0 31W * ?}.
      * The scheduler then stops all jobs until the next start.
      */
-    static void tryCron(String cron, SchedulerContext context) {
-        if (SchedulerUtils.isOff(cron)) {
-            return;
-        }
-        ExecutionTime times = parseCron(cron, context);
+    static void evaluate(ExecutionTime times) {
         ZonedDateTime first = YearMonth.now(ZoneOffset.UTC).atDay(1).atStartOfDay(ZoneOffset.UTC);
         for (int month = 0; month < MONTHS_OF_LEAP_CYCLE; month++) {
             Optional<ZonedDateTime> last = times.lastExecution(first.plusMonths(month));

@@ -135,7 +135,8 @@ class JobsTest {
     @Test
     void aScheduleThatTheSchedulerWouldRefuseIsRejected() {
         Api.put("jobs.report", "often").expect(422);
-        Api.put("jobs.tick", "*/5 * * * *").expect(422);
+        assertThat(Api.put("jobs.tick", "*/5 * * * *").expect(422).text()).contains("in the syntax QUARTZ")
+                .doesNotContain("in every month");
     }
 
     /** The parser accepts them. But in some month the trigger throws, and the scheduler then runs no job any more. */
