@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.deployment;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -10,41 +9,27 @@ import jakarta.enterprise.context.ApplicationScoped;
 import org.jboss.jandex.AnnotationTransformation;
 import org.jboss.jandex.AnnotationTransformation.TransformationContext;
 import org.jboss.jandex.ClassInfo;
-import org.jboss.jandex.DotName;
-import org.jboss.jandex.IndexView;
-import org.jboss.jandex.MethodInfo;
-import org.jboss.jandex.Type;
 import org.jboss.logging.Logger;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.live.CountsCalls;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
-import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.BuiltinScope;
 import io.quarkus.arc.processor.DotNames;
-import io.quarkus.deployment.Capabilities;
-import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.annotations.Produce;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
-import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
-import io.quarkus.deployment.builditem.nativeimage.ServiceProviderBuildItem;
 
-/** Makes unchanged beans and REST clients {@link ConfigScoped}, if the setting {@code live} has them. */
+/** Makes unchanged beans {@link ConfigScoped}, if the setting {@code live} has them. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class LiveBeansProcessor {
     private static final Logger LOG = Logger.getLogger(LiveBeansProcessor.class);
-    static final DotName REST_CLIENT = DotName.createSimple("org.eclipse.microprofile.rest.client.inject.RestClient");
-    private static final String LISTENER = "org.eclipse.microprofile.rest.client.spi.RestClientListener";
-    /** By its name: this class can't be loaded without the extension. */
-    private static final String CLIENTS = "io.quarkiverse.raftconfig.platform.LiveRestClients";
 
     @BuildStep
     void beans(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index,
@@ -100,38 +85,5 @@ public final class LiveBeansProcessor {
             return bean.isClassBean() && classes.hasOneInstance(bean.getImplClazz(), bean.getImplClazz().declaredAnnotations());
         }
         return BuiltinScope.APPLICATION.is(bean.getScope()) || BuiltinScope.SINGLETON.is(bean.getScope());
-    }
-
-    @BuildStep
-    void restClients(RaftConfigBuildTimeConfig config, Capabilities capabilities, CombinedIndexBuildItem index,
-            BuildProducer<AnnotationsTransformerBuildItem> transformers, BuildProducer<AdditionalBeanBuildItem> beans,
-            BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<ServiceProviderBuildItem> services) {
-        if (!config.follows(Live.REST_CLIENTS) || capabilities.isMissing(Capability.REST_CLIENT_REACTIVE)) {
-            return;
-        }
-        // Quarkus generates the classes of the clients. Those in the index are mocks.
-        transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()
-                .when(it -> it.hasAnnotation(REST_CLIENT)
-                        && (it.hasAnnotation(DotNames.APPLICATION_SCOPED) || it.hasAnnotation(DotNames.SINGLETON))
-                        && index.getIndex().getClassByName(it.declaration().asClass().name()) == null
-                        && !hasSubResource(it.declaration().asClass(), index.getComputingIndex()))
-                .transform(it -> {
-                    changeScope(it);
-                    it.add(CountsCalls.class);
-                })));
-        beans.produce(AdditionalBeanBuildItem.builder().addBeanClass(CLIENTS).setDefaultScope(DotNames.SINGLETON)
-                .setUnremovable().build());
-        resources.produce(
-                new GeneratedResourceBuildItem("META-INF/services/" + LISTENER, CLIENTS.getBytes(StandardCharsets.UTF_8)));
-        services.produce(new ServiceProviderBuildItem(LISTENER, CLIENTS));
-    }
-
-    /** A caller may keep a sub-resource for good. It would fail when its client is closed. */
-    private static boolean hasSubResource(ClassInfo client, IndexView index) {
-        return client.methods().stream().map(MethodInfo::returnType)
-                .filter(it -> it.kind() == Type.Kind.CLASS || it.kind() == Type.Kind.PARAMETERIZED_TYPE)
-                .map(it -> index.getClassByName(it.name()))
-                .anyMatch(it -> it != null && it.isInterface() && it.annotations().stream()
-                        .anyMatch(annotation -> annotation.name().toString().startsWith("jakarta.ws.rs.")));
     }
 }

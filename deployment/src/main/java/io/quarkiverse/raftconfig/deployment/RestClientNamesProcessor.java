@@ -32,7 +32,7 @@ public final class RestClientNamesProcessor {
             return List.of();
         }
         return beans.getContext().beans().classBeans().withScope(ConfigScoped.class)
-                .withQualifier(LiveBeansProcessor.REST_CLIENT).stream()
+                .withQualifier(LiveRestClientsProcessor.REST_CLIENT).stream()
                 .flatMap(bean -> bean.getImplClazz().interfaceNames().stream()).distinct()
                 .map(index.getIndex()::getClassByName).filter(Objects::nonNull)
                 .filter(it -> it.hasDeclaredAnnotation(RestClientDeclarations.REGISTERED))

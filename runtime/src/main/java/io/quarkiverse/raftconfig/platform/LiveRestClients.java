@@ -24,15 +24,16 @@ import io.quarkiverse.raftconfig.live.RunningConfig;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkus.arc.Arc;
+import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InjectableBean;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
  * The build makes injected REST clients {@link ConfigScoped}. But Quarkus gives each new client the timeouts and headers of the
- * start, so this listener replaces them. It runs while the bean is created, so the bean depends on what it reads.
+ * start, so a listener replaces them. It runs while the bean is created, so the bean depends on what it reads.
  */
-public class LiveRestClients implements RestClientListener, ExtensionStart {
+public class LiveRestClients implements ExtensionStart {
     private static final String ALL = "quarkus.rest-client.";
     /** {@code QuarkusRestClientProperties.STATIC_HEADERS}. */
     private static final String HEADERS = "io.quarkus.rest.client.static-headers";
@@ -40,8 +41,18 @@ public class LiveRestClients implements RestClientListener, ExtensionStart {
     private static final int PORT_MAX = 65_535;
     private static final Set<String> SCHEMES = Set.of("http", "https", "stork", "storks");
 
-    @Override
-    public void onNewClient(Class<?> type, RestClientBuilder builder) {
+    /** Each REST client finds this service. It does nothing unless the build has added the bean. */
+    public static final class Listener implements RestClientListener {
+        @Override
+        public void onNewClient(Class<?> type, RestClientBuilder builder) {
+            ArcContainer container = Arc.container();
+            if (container != null) {
+                container.select(LiveRestClients.class).forEach(it -> it.configure(type, builder));
+            }
+        }
+    }
+
+    private void configure(Class<?> type, RestClientBuilder builder) {
         ConfigContext context = ConfigContext.ofApplication();
         Bean<?> bean = context.beanInCreation();
         RunningConfig running = context.config();
