@@ -44,7 +44,8 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
-import io.quarkiverse.raftconfig.source.LiveValues;
+import io.quarkiverse.raftconfig.source.LiveParts;
+import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
@@ -62,7 +63,7 @@ class ConfigScopedTest {
     @Inject
     LiveUpdates updates;
     @Inject
-    LiveValues values;
+    LiveParts parts;
     @Inject
     PropertyUses uses;
     @Inject
@@ -174,14 +175,14 @@ class ConfigScopedTest {
 
         assertThat(fragile.mode()).isEqualTo("fine");
         assertThat(produced.get()).isEqualTo("other");
-        assertThat(values.describeStale()).singleElement().asString()
+        assertThat(parts.stale().stream().map(StalePlace::description)).singleElement().asString()
                 .contains(Fragile.class.getName(), "IllegalStateException at").doesNotContain("the value");
 
         // and when the value is taken back, then nothing is created
         Object before = fragile.self();
         write("fragile.mode", "fine");
         assertThat(fragile.self()).isSameAs(before);
-        assertThat(values.describeStale()).isEmpty();
+        assertThat(parts.stale().stream().map(StalePlace::description)).isEmpty();
     }
 
     @Test
@@ -193,7 +194,7 @@ class ConfigScopedTest {
         Fragile.isDown = false;
 
         skipSecondsUntil(() -> fragile.mode().equals("later"));
-        assertThat(values.describeStale()).isEmpty();
+        assertThat(parts.stale().stream().map(StalePlace::description)).isEmpty();
     }
 
     @Test
@@ -206,7 +207,7 @@ class ConfigScopedTest {
 
         // when it has taken too long, then the other beans change
         skipSecondsUntil(() -> produced.get().equals("with the hang"));
-        assertThat(values.describeStale()).singleElement().asString().contains("has not ended within 30 seconds");
+        assertThat(parts.stale().stream().map(StalePlace::description)).singleElement().asString().contains("has not ended within 30 seconds");
 
         // and it is not repeated while it hangs, and the correction arrives
         skipSeconds(100);

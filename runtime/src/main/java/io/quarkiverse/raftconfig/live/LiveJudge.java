@@ -31,7 +31,7 @@ public class LiveJudge implements Judge {
         if (isSlow) {
             return "is still creating " + ConfigContext.ofApplication().creating();
         }
-        Set<Stale> stale = updates.stale();
+        Set<Stale> stale = updates.failures();
         if (phase != Phase.TRYING) {
             usual = Set.copyOf(stale);
         }

@@ -22,6 +22,8 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.source.LivePart;
+import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
@@ -32,7 +34,7 @@ import io.quarkus.arc.ManagedContext;
  * is work: if a bad timeout has used up the workers of the application, the change that corrects it must still arrive.
  */
 @Singleton
-public class LiveUpdates {
+public class LiveUpdates implements LivePart {
     private static final long THREAD_SECONDS = 5;
     /** How long the start waits for beans that the application would have started without. */
     private static final int START_SECONDS_MAX = 10;
@@ -144,12 +146,12 @@ public class LiveUpdates {
         running = waiting;
         waiting = null;
         if (running != null) {
-            inBackground(() -> follow(null));
+            inBackground(() -> runRound(null));
         }
         keepTicking();
     }
 
-    private void follow(@Nullable Round begun) {
+    private void runRound(@Nullable Round begun) {
         AtomicBoolean hasEnded = new AtomicBoolean(true);
         try {
             inRequest(() -> hasEnded.set(context.follow(begun)));
@@ -194,7 +196,7 @@ public class LiveUpdates {
     public void eachSecond() {
         Round continued = context.giveUpSlowRound();
         if (continued != null) {
-            inBackground(() -> follow(continued));
+            inBackground(() -> runRound(continued));
         }
         if (context.countDownToRetries()) {
             var unused = catchUp();
@@ -210,18 +212,23 @@ public class LiveUpdates {
         }
     }
 
-    /** Whether a change of {@code name} reaches a bean or a setting. */
+    @Override
+    public CompletableFuture<Void> follow(SeenState state) {
+        return catchUp();
+    }
+
+    @Override
     public boolean follows(String name) {
         return Stream.concat(context.inputs(), settings.stream().flatMap(it -> Stream.ofNullable(it.inputs())))
                 .anyMatch(it -> it.include(name));
     }
 
-    /** Describes what keeps earlier values, because it can't use the present ones. */
-    public List<String> describeStale() {
-        return stale().stream().map(Stale::toString).sorted().toList();
+    @Override
+    public Stream<StalePlace> stale() {
+        return failures().stream().map(it -> new StalePlace(it.toString(), this::follows));
     }
 
-    Set<Stale> stale() {
+    Set<Stale> failures() {
         return Stream.concat(context.stale(), settings.stream().flatMap(it -> Stream.ofNullable(it.stale())))
                 .collect(Collectors.toCollection(HashSet::new));
     }

@@ -62,12 +62,7 @@ public final class NameRules {
     private volatile @Nullable ListedNames approved;
     /** The names to which settings of logging refer. */
     private volatile ListedNames logging = ListedNames.NONE;
-    /** Whether the application declares a name as a type that no secret has. */
-    private volatile Predicate<String> plainTypes = name -> false;
-    /** Whether the application declares a name as a secret. */
-    private volatile Predicate<String> secretTypes = name -> false;
-    /** Null if the application has none. */
-    private volatile @Nullable StorableSettings live;
+    private final DeclaredNames declared;
     /** By bare name, the setting that refers to it. */
     private final Map<String, String> references = new ConcurrentHashMap<>();
 
@@ -84,6 +79,12 @@ public final class NameRules {
         this(protectedNames, secretNames, List.of(), List.of());
     }
 
+    /** For an application that declares nothing. */
+    public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames, List<String> triedFirst,
+            List<String> approved) {
+        this(protectedNames, secretNames, triedFirst, approved, DeclaredNames.NONE);
+    }
+
     /**
      * @param protectedNames globs; one with {@code !} in front permits names that other globs protect. If all have it, they
      *        permit names of {@link #PROTECTED}. The names of this extension can't be permitted, and those of the application's
@@ -93,7 +94,8 @@ public final class NameRules {
      * @param approved the same
      */
     public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames, List<String> triedFirst,
-            List<String> approved) {
+            List<String> approved, DeclaredNames declared) {
+        this.declared = declared;
         List<String> closing = new ArrayList<>();
         List<String> opening = new ArrayList<>();
         for (String glob : protectedNames == null ? List.<String> of() : protectedNames) {
@@ -153,15 +155,10 @@ public final class NameRules {
                         .anyMatch(matched -> !matched.isEmpty() && matched.stream().noneMatch(it -> matches(opened, it)));
     }
 
-    /** From now on, these names are only protected on request. */
-    public void open(StorableSettings names) {
-        live = names;
-    }
-
     /** For each setting of {@link StorableSettings} whose value {@code name} can change, its names. */
     private List<List<String>> reachedBy(String name) {
-        StorableSettings its = live;
-        return its == null ? List.of() : its.settingsOf(name).stream().flatMap(it -> it.reachedBy(name)).distinct().toList();
+        StorableSettings storable = declared.settings();
+        return storable == null ? List.of() : storable.settingsOf(name).stream().flatMap(it -> it.reachedBy(name)).distinct().toList();
     }
 
     /** All names of the setting of {@link StorableSettings} that is called {@code name}; empty if there is none. */
@@ -170,7 +167,7 @@ public final class NameRules {
     }
 
     private boolean isListed(ListedNames listed, String name) {
-        return listed.include(name) || (live != null && !listed.listed().isEmpty()
+        return listed.include(name) || (declared.settings() != null && !listed.listed().isEmpty()
                 && reachedBy(name).stream().flatMap(List::stream).anyMatch(listed::include));
     }
 
@@ -180,11 +177,11 @@ public final class NameRules {
      * @param covers true for the names for which the right was given
      */
     public boolean isCovered(String name, Predicate<String> covers) {
-        StorableSettings its = live;
+        StorableSettings storable = declared.settings();
         if (covers.test(name)) {
             return true;
         }
-        List<StorableSettings.Setting> settings = its == null ? List.of() : its.settingsOf(name);
+        List<StorableSettings.Setting> settings = storable == null ? List.of() : storable.settingsOf(name);
         // Two REST clients may share a name.
         return !settings.isEmpty()
                 && settings.stream().allMatch(it -> it.names().contains(name) && it.names().stream().anyMatch(covers));
@@ -233,7 +230,7 @@ public final class NameRules {
             return null;
         }
         String setting = referringToName(name);
-        return setting != null || live == null || isPermitted(Name.of(name).bare()) ? setting
+        return setting != null || declared.settings() == null || isPermitted(Name.of(name).bare()) ? setting
                 : reachedBy(name).stream().flatMap(List::stream).map(this::referringToName).filter(Objects::nonNull).findFirst()
                         .orElse(null);
     }
@@ -258,7 +255,7 @@ public final class NameRules {
 
     /** Whether only the application may read the value. */
     public boolean isSecret(String name) {
-        return secretTypes.test(name) || isSecretByName(name);
+        return declared.secret().test(name) || isSecretByName(name);
     }
 
     /** As {@link #isSecret}, for a build that does not declare {@code name} as a secret. */
@@ -266,7 +263,7 @@ public final class NameRules {
         String bare = Name.of(name).bare();
         return matches(OWN_SECRETS, bare) || ClientHeader.hasCredentials(bare)
                 || (secretNames.test(name) && LogLevel.category(name) == null
-                        && (secretNames != SECRET || !plainTypes.test(name)));
+                        && (secretNames != SECRET || !declared.plain().test(name)));
     }
 
     /** Whether a new value of {@code name} must be tried before it is written. */
@@ -297,16 +294,6 @@ public final class NameRules {
     public List<Predicate<String>> secretRules() {
         return secretNames == SECRET ? List.of(this::isSecret, this::isSecretByName, SECRET, anyOf(FORMER_SECRETS))
                 : List.of(this::isSecret, this::isSecretByName, secretNames);
-    }
-
-    /** @param declared true for names that the application declares as a number, duration or boolean: they are no secrets */
-    public void showTypes(Predicate<String> declared) {
-        plainTypes = declared;
-    }
-
-    /** @param declared true for names that the application declares as secrets: they are, whatever {@code names.secret} says */
-    public void hideTypes(Predicate<String> declared) {
-        secretTypes = declared;
     }
 
     static List<Glob> globs(List<String> globs) {

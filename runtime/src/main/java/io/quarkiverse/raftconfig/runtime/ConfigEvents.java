@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -20,6 +21,7 @@ import io.quarkiverse.raftconfig.client.CoalescingTask;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.ports.Loop;
 import io.quarkiverse.raftconfig.ports.NodeListener;
+import io.quarkiverse.raftconfig.ports.NodeStatus;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.ShutdownEvent;
@@ -41,13 +43,14 @@ public class ConfigEvents {
         if (node == null) {
             return;
         }
-        ServedApplication application = node.application();
-        application.hasStarted();
+        Running application = node.application();
+        Booting booting = application.booting();
+        // Fields may have missed what was applied after this state.
+        SeenState first = booting.attempt().first();
         ExecutorService workers = Arc.container().getExecutorService();
-        application.watchUses(workers);
-        SeenState first = application.takeFirstShown();
+        application.startHasEnded(workers);
         // With startup.values, the application sees no changes, so it gets no events either.
-        List<ChangeNotifier> changes = !application.values().areAll() ? List.of()
+        List<ChangeNotifier> changes = !booting.values().areAll() ? List.of()
                 : ObserverGroup.of(ConfigChanged.class, failures, new AnyProperty(), new AnyPrefix()).stream()
                         .map(it -> new ChangeNotifier(it, first, workers, () -> ended)).toList();
         List<CoalescingTask> leaders = ObserverGroup.of(LeadershipChanged.class, failures).stream()
@@ -67,7 +70,17 @@ public class ConfigEvents {
                 }
             }
         };
-        application.subscribe(state -> application.afterBeans(() -> changes.forEach(it -> it.update(state))), listener);
+        Consumer<SeenState> afterParts = state -> {
+            var unused = application.parts().follow(state)
+                    .whenComplete((nothing, failure) -> changes.forEach(it -> it.update(state)));
+        };
+        booting.afterEachChange(afterParts);
+        node.node().addListener(listener);
+        node.onNotifier(() -> {
+            afterParts.accept(booting.values().state().get());
+            NodeStatus status = node.status();
+            listener.leaderChanged(status.leader(), status.term());
+        });
     }
 
     void end(@Observes @Priority(1) ShutdownEvent stopping) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.follow.Standing;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.node.Cleanups;
 import io.quarkiverse.raftconfig.node.NodeThreads;
 import io.quarkiverse.raftconfig.node.feed.FollowerNode;
@@ -38,7 +39,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
      * @param cleanups gets what must be closed if the start fails
      * @throws ConfigurationException if a setting, or what it names, can't be used
      */
-    static RunningNode begin(Settings settings, NodeId self, Cleanups cleanups) {
+    static RunningNode begin(Settings settings, NameRules names, NodeId self, Cleanups cleanups) {
         try {
             Path path = settings.dataDir();
             FollowedState directory = path == null ? null : FollowedState.open(path);
@@ -47,14 +48,15 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
             cleanups.add(loop::close);
             NodeThreads threads = new NodeThreads();
             cleanups.add(threads.lanes().close());
-            return new FollowerStart(settings, self, threads, loop).begin(directory);
+            return new FollowerStart(settings, self, threads, loop).begin(names, directory);
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             throw e instanceof ConfigurationException invalid ? invalid
                     : new ConfigurationException(String.valueOf(e.getMessage()), e, Set.of(key("follow")));
         }
     }
 
-    private RunningNode begin(@Nullable FollowedState directory) throws IOException, GeneralSecurityException {
+    private RunningNode begin(NameRules names, @Nullable FollowedState directory)
+            throws IOException, GeneralSecurityException {
         RaftConfigSettings.Followers followers = settings.mapping().followers();
         boolean serves = followers.port().isPresent();
         PeerSecurity security = settings.tls().withFollowers(self, null);
@@ -66,7 +68,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
         FollowerNode node = new FollowerNode(self, new FollowerNode.Ports(loop, threads.lanes(), transport, keeper, times),
                 serves ? followers.max() : 0, random);
         node.start(directory == null ? null : kept(directory), settings.follow(), serves ? ownHost() : null, random);
-        Encryption encryption = new Encryption(self.value(), settings.keyring(), settings.nameRules(), Map::of);
+        Encryption encryption = new Encryption(self.value(), settings.keyring(), names, Map::of);
         return new RunningNode(settings, () -> release(self, directory), loop, threads, node, encryption, times, null);
     }
 

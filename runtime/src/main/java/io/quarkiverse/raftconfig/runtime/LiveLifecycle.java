@@ -30,11 +30,9 @@ public class LiveLifecycle {
     /** After the scheduler has started. */
     void begin(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) StartupEvent event, RaftConfigBuildTimeConfig config) {
         RaftConfigHolder.ifRunning(node -> {
-            ServedApplication application = node.application();
-            updates.begin(application.config(), config.follows(Live.MAPPINGS));
-            application.liveValues().alsoStale(updates::describeStale);
-            application.uses().alsoLive(updates::follows);
-            application.afterEachChange(updates::catchUp);
+            Running application = node.application();
+            updates.begin(application.forBeans(), config.follows(Live.MAPPINGS));
+            application.parts().add(updates);
         });
     }
 

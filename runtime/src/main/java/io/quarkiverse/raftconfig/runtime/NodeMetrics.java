@@ -64,7 +64,7 @@ record NodeMetrics(RunningNode node, MetricsFactory factory, Map<String, Metrics
                 () -> node.node().followers().below().followers());
         gauge("values.stale",
                 "The live values, beans and settings that keep earlier values, because they can't use the new ones",
-                () -> node.application().liveValues().describeStale().size());
+                () -> node.application().parts().stale().size());
         gauge("restart.pending", "The properties of which this instance uses an older value until it restarts",
                 () -> node.application().oldValues().find(name -> true).size());
         FileCredentials certificates = node.certificates();

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.ReplicaId;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.name.DeclaredNames;
+import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.node.Cleanups;
 import io.quarkiverse.raftconfig.node.NodeThreads;
 import io.quarkiverse.raftconfig.node.PeersNotAllowedException;
@@ -67,17 +69,24 @@ final class NodeStart {
     /** The name of a second or later pod of a StatefulSet: pods are numbered from 0. */
     private static final Pattern LATER_POD = Pattern.compile(".+-[1-9]\\d{0,2}");
 
+    private final NameRules names;
     private Settings settings;
     private boolean isBlank;
     private final Cleanups cleanups = new Cleanups();
 
-    private NodeStart(Settings settings) {
+    private NodeStart(Settings settings, NameRules names) {
         this.settings = settings;
+        this.names = names;
+    }
+
+    /** Starts a node that has no application. */
+    static RunningNode start(Settings settings) {
+        return start(settings, DeclaredNames.NONE);
     }
 
     /** @throws ConfigurationException if a setting, or what it names, is the cause */
-    static RunningNode start(Settings settings) {
-        NodeStart start = new NodeStart(settings);
+    static RunningNode start(Settings settings, DeclaredNames declared) {
+        NodeStart start = new NodeStart(settings, settings.nameRules(declared));
         try {
             return settings.isFollower() ? start.startFollower() : start.startMember();
         } catch (RuntimeException | Error e) {
@@ -112,7 +121,7 @@ final class NodeStart {
     private RunningNode startFollower() {
         NodeId name = settings.nodeId() != null ? settings.nodeId() : madeName();
         settings.given().unknown().forEach(it -> RaftConfigLog.LOG.unknownSetting(name.value(), it));
-        RunningNode node = FollowerStart.begin(settings, name, cleanups);
+        RunningNode node = FollowerStart.begin(settings, names, name, cleanups);
         cleanups.replaceAllBy(node::close);
         await(node);
         if (!node.status().hasState()) {
@@ -157,7 +166,7 @@ final class NodeStart {
         RaftNode raft = RaftNode.start(settings.node(), new RaftNode.Ports(loop, threads.lanes(), store, transport, times),
                 new SecureRandom());
         FileCredentials certificates = FileCredentials.in(credentials);
-        Encryption encryption = new Encryption(name.value(), keyring, settings.nameRules(), () -> shown(keys, raft.status()));
+        Encryption encryption = new Encryption(name.value(), keyring, names, () -> shown(keys, raft.status()));
         RunningNode node = new RunningNode(settings, directory::release, loop, threads, raft, encryption, times, certificates);
         cleanups.replaceAllBy(node::close);
         if (certificates != null) {
@@ -304,7 +313,7 @@ final class NodeStart {
         } else if (StartupValues.revision(values) > node.node().state().revision()) {
             awaitCurrentValues(node, key("startup.values") + " is a later revision than it has");
         }
-        node.application().begins(last);
+        node.applicationBegins(last);
     }
 
     /** Wrong credentials fail the start: otherwise an update would replace all instances by ones without values. */

@@ -86,7 +86,10 @@ public final class RaftConfigHolder {
             running = null;
         }
         if (node != null) {
-            node.application().explainFailedStart();
+            Booting booting = node.booting();
+            if (booting != null) {
+                booting.attempt().explainFailure();
+            }
             node.close();
         }
     }

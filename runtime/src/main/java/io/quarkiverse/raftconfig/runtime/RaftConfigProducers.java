@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import java.util.List;
-
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.RequestScoped;
@@ -13,15 +11,12 @@ import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.inject.Singleton;
 import jakarta.validation.Validator;
 
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.MDC;
-import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.client.BlockingConfigStore;
 import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.client.UniConfigStore;
@@ -29,20 +24,14 @@ import io.quarkiverse.raftconfig.health.NodeHealth;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.call.CallingThread;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.schema.Effect;
-import io.quarkiverse.raftconfig.schema.NextStart;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.settings.Settings;
-import io.quarkiverse.raftconfig.source.LiveValues;
+import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.Shadows;
-import io.quarkiverse.raftconfig.state.ImaginedState;
-import io.quarkiverse.raftconfig.state.Transaction.Change;
-import io.quarkiverse.raftconfig.write.ValueRules;
 import io.quarkiverse.raftconfig.write.WriteRules;
 import io.quarkus.runtime.StartupEvent;
-import io.smallrye.config.SmallRyeConfig;
 
 /**
  * The beans of this extension. The two stores are application-scoped, so that the tests of an application can replace them with
@@ -68,13 +57,19 @@ public class RaftConfigProducers {
     @Produces
     @Singleton
     Schema schema() {
-        return Schema.of(application().classes());
+        return application().booting().schema();
     }
 
     @Produces
     @Singleton
-    DeclaredValues declaredValues(Schema schema, Validator validator) {
-        return new DeclaredValues(schema, config(), application().recipe(), validator, application().classes());
+    ApplicationChecks checks(Validator validator) {
+        return application().checks(validator);
+    }
+
+    @Produces
+    @Singleton
+    DeclaredValues declaredValues(ApplicationChecks checks) {
+        return checks.values();
     }
 
     @Produces
@@ -91,76 +86,29 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    LiveValues liveValues() {
-        return application().liveValues();
+    LiveParts liveParts() {
+        return application().parts();
     }
 
     @Produces
     @Singleton
     Shadows shadows() {
-        return application().shadows(config());
-    }
-
-    private static SmallRyeConfig config() {
-        return ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
+        return application().shadows();
     }
 
     @Produces
     @Singleton
     CallingThread callingThread() {
         RunningNode node = RaftConfigHolder.running();
-        return new QuarkusCallingThread(application().classes(),
-                config().getOptionalValue("quarkus.application.name", String.class).orElse("application"), node.times());
+        return new QuarkusCallingThread(application().configured().classes(), application().name(), node.times());
     }
 
     @Produces
     @Singleton
-    ConfigClient client(Node node, Schema schema, DeclaredValues values, Validator validator, CallingThread thread) {
+    ConfigClient client(Node node, ApplicationChecks checks, CallingThread thread) {
         RunningNode running = RaftConfigHolder.running();
         Settings settings = running.settings();
-        PropertyUses uses = uses();
-        NextStart start = application().nextStart(schema, values, new MappingValidator(() -> validator));
-        WriteRules rules = new WriteRules(settings.writeLimits(), new ValueRules() {
-            @Override
-            public List<String> problems(String name, String value) {
-                return values.problems(name, value);
-            }
-
-            @Override
-            public List<String> problemsWhereDeclared(String name, String value) {
-                return values.problemsWhereDeclared(name, value);
-            }
-
-            @Override
-            public String elementAround(String name) {
-                return schema.elementAround(name);
-            }
-
-            @Override
-            public boolean mayPreventNextStart(Change change) {
-                return start.mayDependOn(change);
-            }
-
-            @Override
-            public List<Violation> problemsOfNextStart(List<Change> changes, ImaginedState before) {
-                return start.problems(changes, before);
-            }
-
-            @Override
-            public @Nullable String whyUnused(String name) {
-                if (uses.effect(name) != Effect.UNUSED) {
-                    return null;
-                }
-                String nearest = uses.nearest(name);
-                return "is not used by this application. "
-                        + (nearest == null ? "Correct or remove it" : "Did you mean " + nearest + "?");
-            }
-
-            @Override
-            public boolean needsRestart(String name) {
-                return uses.needsRestart(name);
-            }
-        }, running.encryption());
+        WriteRules rules = new WriteRules(settings.writeLimits(), checks, running.encryption());
         ConfigClient client = new ConfigClient(node, rules, thread, settings.mapping().limits().watches());
         running.usedBy(client);
         return client;
@@ -196,9 +144,9 @@ public class RaftConfigProducers {
     <T> LiveValue<T> liveValue(InjectionPoint point) {
         LiveValueSpec live = LiveValueSpec.of(point);
         RunningNode node = RaftConfigHolder.runningOrNull();
-        return (LiveValue<T>) (node == null || !node.application().hasConfiguration()
-                ? new LiveValueSpec.Lazy<>(() -> live.in(application()))
-                : live.in(node.application()));
+        Configured configured = node == null ? null : node.configured();
+        return (LiveValue<T>) (configured == null ? new LiveValueSpec.Lazy<>(() -> live.in(application().configured()))
+                : live.in(configured));
     }
 
     @Produces
@@ -213,7 +161,7 @@ public class RaftConfigProducers {
         return new UniConfigStore(client);
     }
 
-    private static ServedApplication application() {
+    private static Running application() {
         return RaftConfigHolder.running().application();
     }
 }

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -44,14 +45,18 @@ public class RaftConfigRecorder {
     /** Recorded at run time init: from now on the application's configuration is complete. */
     public void configurationIsComplete() {
         // This thread has the right class loader. The thread that first uses a bean may have another one.
-        RaftConfigHolder.ifRunning(node -> node.application().configurationIsComplete(
-                ConfigProvider.getConfig().unwrap(SmallRyeConfig.class),
-                Thread.currentThread().getContextClassLoader(), VALIDATOR));
+        RaftConfigHolder.ifRunning(node -> node.enter(Configured.of(Objects.requireNonNull(node.booting()),
+                ConfigProvider.getConfig().unwrap(SmallRyeConfig.class), Thread.currentThread().getContextClassLoader(),
+                VALIDATOR)));
     }
 
     /** Recorded after the configuration is complete: from now on, other nodes can ask this application about new values. */
     public void checksValues() {
-        RaftConfigHolder.ifRunning(node -> node.application().runs(ConfigProvider.getConfig().unwrap(SmallRyeConfig.class)));
+        RaftConfigHolder.ifRunning(node -> {
+            Running running = Running.of(Objects.requireNonNull(node.configured()));
+            node.enter(running);
+            running.answerOtherNodes();
+        });
     }
 
     /**
@@ -60,7 +65,7 @@ public class RaftConfigRecorder {
      */
     public void liveValue(String name, String type, boolean mapping, String defaultValue) {
         LiveValueSpec live = new LiveValueSpec(name, type, mapping, defaultValue);
-        require(name, type, () -> RaftConfigHolder.ifRunning(node -> live.in(node.application())));
+        require(name, type, () -> RaftConfigHolder.ifRunning(node -> live.in(Objects.requireNonNull(node.configured()))));
     }
 
     /** As {@link #liveValue}, for an application that was built without a node. */

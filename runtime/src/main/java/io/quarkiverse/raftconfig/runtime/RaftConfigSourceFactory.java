@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
-import io.quarkiverse.raftconfig.schema.DeclaredSettings;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.settings.SettingsReader;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
@@ -52,22 +51,17 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
             return List.of();
         }
         LaunchMode launchMode = isTrue(context, INTEGRATION_TEST, false) ? LaunchMode.TEST : LaunchMode.current();
-        RunningNode node = NodeStart.start(SettingsReader.read(context, launchMode));
+        Schema schema = Schema.of(Thread.currentThread().getContextClassLoader());
+        RunningNode node = NodeStart.start(SettingsReader.read(context, launchMode), schema.declaredNames(InternalNames::propertyOf));
         RaftConfigHolder.set(node);
         // Before the source exists, so that the application never sees a value that is protected.
         security.reportsTo(node.nameRules());
         SecuritySettingsInterceptor.readAll(context.iterateNames(), context::getValue);
-        Schema schema = Schema.of(Thread.currentThread().getContextClassLoader());
-        node.nameRules().showTypes(schema::isNumberOrSwitch);
-        node.nameRules().hideTypes(name -> schema.isSecret(InternalNames.propertyOf(name)));
-        if (schema.declaresSettings()) {
-            node.nameRules().open(new DeclaredSettings(schema));
-        }
         ConfigRecipe recipe = ConfigRecipe.of(builder);
-        node.application().isConfiguredWith(recipe, reads);
-        RaftConfigSource source = node.application().source(schema,
-                notMapped(context, schema).and(name -> !recipe.ignores(name)),
+        Booting booting = Booting.of(node, schema, recipe, reads, notMapped(context, schema).and(name -> !recipe.ignores(name)),
                 isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true));
+        node.enter(booting);
+        RaftConfigSource source = booting.source();
         security.guardsAgainst(source);
         return List.of(source, source.lastValues());
     }

@@ -16,12 +16,14 @@ import io.quarkiverse.raftconfig.node.Cluster;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.NodeThreads;
 import io.quarkiverse.raftconfig.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.ports.Loop;
 import io.quarkiverse.raftconfig.ports.NodeStatus;
 import io.quarkiverse.raftconfig.ports.WorkTimes;
 import io.quarkiverse.raftconfig.secrets.Encryption;
 import io.quarkiverse.raftconfig.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.settings.Settings;
 import io.quarkiverse.raftconfig.state.ClearState;
+import io.quarkiverse.raftconfig.store.LastStart;
 import io.quarkiverse.raftconfig.wire.VertxLoop;
 import io.quarkiverse.raftconfig.wire.tls.FileCredentials;
 
@@ -33,12 +35,13 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
     private final NodeThreads threads;
     private final Node node;
     private final Encryption encryption;
-    private final ServedApplication application;
     private final LoopMonitor monitor;
     private final WorkTimes times;
     private final @Nullable FileCredentials certificates;
     private volatile @Nullable ConfigClient client;
     private volatile @Nullable FollowersPort followersPort;
+    private volatile LastStart lastStart = LastStart.in(null);
+    private volatile @Nullable StartPhase phase;
     private volatile boolean stopping;
     private volatile boolean settled;
 
@@ -54,7 +57,6 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
         this.times = times;
         this.certificates = certificates;
         this.monitor = new LoopMonitor(loop);
-        this.application = new ServedApplication(this, threads);
         node.caughtUp().thenRun(() -> settled = true);
     }
 
@@ -89,8 +91,57 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
         return settings;
     }
 
-    ServedApplication application() {
-        return application;
+    String id() {
+        return node.status().identity().nodeId().value();
+    }
+
+    /** The application is about to read its configuration. Unless {@link StartAttempt#succeeded} follows, it has failed. */
+    void applicationBegins(LastStart last) {
+        lastStart = last;
+        last.begin();
+    }
+
+    LastStart lastStart() {
+        return lastStart;
+    }
+
+    void enter(StartPhase next) {
+        phase = next;
+    }
+
+    /** Null before that phase. */
+    @Nullable
+    Booting booting() {
+        if (phase instanceof Booting booting) {
+            return booting;
+        }
+        Configured configured = configured();
+        return configured == null ? null : configured.booting();
+    }
+
+    /** Null before that phase. */
+    @Nullable
+    Configured configured() {
+        StartPhase now = phase;
+        return now instanceof Running running ? running.configured() : now instanceof Configured configured ? configured : null;
+    }
+
+    /** @throws IllegalStateException before that phase */
+    Running application() {
+        if (phase instanceof Running running) {
+            return running;
+        }
+        throw new IllegalStateException("the configuration of the application is not complete yet");
+    }
+
+    /** Drops {@code task} if the node has stopped. */
+    void onNotifier(Runnable task) {
+        Loop.unlessStopped(() -> threads.lanes().notifier().execute(task));
+    }
+
+    /** Drops {@code task} if the node has stopped. */
+    void onFileThread(Runnable task) {
+        Loop.unlessStopped(() -> threads.lanes().files().execute(task));
     }
 
     /**
@@ -176,7 +227,7 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
 
     @Override
     public String startupValues() {
-        return application.values().setting();
+        return settings.mapping().startup().values();
     }
 
     @Override
@@ -203,7 +254,7 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
         if (port != null) {
             port.close();
         }
-        String nodeId = node.status().identity().nodeId().value();
+        String nodeId = id();
         long timeoutMillis = settings.mapping().shutdown().timeout().toMillis();
         boolean inTime = false;
         try {

@@ -82,7 +82,7 @@ final class SelfJudgement {
 
         @Override
         public @Nullable String problem(Phase phase) {
-            long stale = values.countStaleLiveValues();
+            long stale = values.stale().count();
             if (phase == Phase.BEFORE) {
                 usual = stale;
             }

@@ -15,7 +15,7 @@ public class WithoutReplicatedValuesInterceptor {
     @AroundInvoke
     Object aroundInvoke(InvocationContext method) throws Exception {
         RunningNode node = RaftConfigHolder.runningOrNull();
-        return node == null ? method.proceed()
-                : node.application().withoutReplicatedValues(Unchecked.supplier(method::proceed));
+        Booting booting = node == null ? null : node.booting();
+        return booting == null ? method.proceed() : booting.source().without(Unchecked.supplier(method::proceed));
     }
 }

@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.schema;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +11,7 @@ import io.quarkiverse.raftconfig.name.LogLevel;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.name.Typos;
+import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.SeenReads;
 
 /**
@@ -25,12 +25,14 @@ public final class PropertyUses {
     private final Readers readers;
     private final NameRules names;
     private final List<String> profiles;
+    private final LiveParts parts;
     /** Without declared names, and without those of Quarkus. */
     private volatile List<String> readAtStart = List.of();
-    private volatile Predicate<String> followed = name -> false;
 
     /** @param profiles that are active */
-    public PropertyUses(Schema schema, SeenReads seen, Readers readers, NameRules names, List<String> profiles) {
+    public PropertyUses(Schema schema, SeenReads seen, Readers readers, NameRules names, List<String> profiles,
+            LiveParts parts) {
+        this.parts = parts;
         this.schema = schema;
         this.seen = seen;
         this.readers = readers;
@@ -54,11 +56,6 @@ public final class PropertyUses {
                 .filter(it -> schema.declarationsOf(it).isEmpty()).toList();
         seen.startHasEnded(soon);
         soon.run();
-    }
-
-    /** @param names true for those that a bean or a setting has read, and follows */
-    public void alsoLive(Predicate<String> names) {
-        followed = names;
     }
 
     /** With all reads so far. May block. */
@@ -100,7 +97,7 @@ public final class PropertyUses {
         Effect declared = schema.effect(name);
         if (declared == Effect.LIVE || !seen.names().contains(name)) {
             return declared;
-        } else if (declared == Effect.UNUSED && followed.test(name)) {
+        } else if (declared == Effect.UNUSED && parts.follows(name)) {
             // A declared name may only have been read by a bean of another scope, which was created on the way.
             return Effect.LIVE;
         } else if (!readers.stepsReading(name).isEmpty()) {

@@ -19,9 +19,11 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.name.DeclaredNames;
 import io.quarkiverse.raftconfig.name.LogLevel;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.state.Fingerprint;
@@ -212,9 +214,14 @@ public final class Schema {
         return declaresSecrets && declarationsOf(name).stream().anyMatch(it -> it.has(Trait.SECRET));
     }
 
-    /** Whether there are {@link DeclaredSettings}. */
-    public boolean declaresSettings() {
-        return declaresSettings;
+    /**
+     * What these declarations add to the rules for names.
+     *
+     * @param propertyOf returns the property to which a stored name belongs: a plan for a secret is secret too
+     */
+    public DeclaredNames declaredNames(UnaryOperator<String> propertyOf) {
+        return new DeclaredNames(this::isNumberOrSwitch, name -> isSecret(propertyOf.apply(name)),
+                declaresSettings ? new DeclaredSettings(this) : null);
     }
 
     /** Whether lists for people leave out {@code name}, because they have another name of the same setting. */

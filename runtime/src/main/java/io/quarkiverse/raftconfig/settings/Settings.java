@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.codec.HostAndPort;
 import io.quarkiverse.raftconfig.codec.SharedSecret;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.RaftSettings;
+import io.quarkiverse.raftconfig.name.DeclaredNames;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.ports.NodeSettings;
@@ -52,11 +53,11 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
         return new Settings(launchMode, nodeId, Collections.emptySortedMap(), null, tls, dataDir, mapping, initial, given);
     }
 
-    public NameRules nameRules() {
+    public NameRules nameRules(DeclaredNames declared) {
         RaftConfigSettings.Names names = mapping.names();
         return new NameRules(names.protectedNames().orElse(null),
                 names.secretNames().map(NameRules::matching).orElse(NameRules.SECRET), names.triedNames().orElse(List.of()),
-                names.approvedNames().orElse(List.of()));
+                names.approvedNames().orElse(List.of()), declared);
     }
 
     public Keyring keyring() {

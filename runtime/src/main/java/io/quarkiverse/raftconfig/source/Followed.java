@@ -3,6 +3,8 @@ package io.quarkiverse.raftconfig.source;
 import java.util.List;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.state.SeenState;
@@ -14,7 +16,9 @@ final class Followed<T> implements LiveValue<T> {
     private final Supplier<T> reader;
 
     private volatile T value;
-    private volatile boolean stale;
+    private volatile @Nullable StalePlace stale;
+    /** The read that has returned {@link #value}. */
+    private volatile Reading used;
     private Reading reading;
 
     /**
@@ -30,6 +34,7 @@ final class Followed<T> implements LiveValue<T> {
         this.reader = reader;
         this.reading = new Reading(state);
         this.value = source.read(reading, reader);
+        this.used = reading;
     }
 
     @Override
@@ -38,13 +43,18 @@ final class Followed<T> implements LiveValue<T> {
         return source.isRecording() ? reader.get() : value;
     }
 
-    String description() {
-        return description;
+    boolean hasRead(String name) {
+        return used.lookedUp().contains(name);
+    }
+
+    @Nullable
+    StalePlace stale() {
+        return stale;
     }
 
     @Override
     public boolean isStale() {
-        return stale;
+        return stale != null;
     }
 
     /** @param state ignored if it is older than the last one */
@@ -56,10 +66,11 @@ final class Followed<T> implements LiveValue<T> {
         reading = new Reading(state);
         try {
             value = source.read(reading, reader);
-            stale = false;
+            used = reading;
+            stale = null;
         } catch (Throwable e) {
             // Converters of applications may throw anything, and their messages may contain the value.
-            stale = true;
+            stale = new StalePlace(description, reading.changedSince(used)::contains);
             List<String> changed = last.changed(state);
             RaftConfigLog.LOG.liveValueStale(description, state.revision(),
                     changed.isEmpty() ? "the names of properties" : String.join(", ", changed), e.getClass().getName());

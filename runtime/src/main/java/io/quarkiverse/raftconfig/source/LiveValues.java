@@ -1,8 +1,8 @@
 package io.quarkiverse.raftconfig.source;
 
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ import io.smallrye.config.inject.ConfigProducerUtil;
  * The application's live values. Each is read when it is created, and again by {@link #follow} after each change that affects
  * it. Thread-safe.
  */
-public final class LiveValues {
+public final class LiveValues implements LivePart {
     private final RaftConfigSource source;
     private final Supplier<SeenState> state;
     private final SmallRyeConfig config;
@@ -30,7 +30,6 @@ public final class LiveValues {
     /** One for each distinct declaration. */
     private final Map<Key, Followed<?>> values = new ConcurrentHashMap<>();
 
-    private volatile Supplier<List<String>> otherStale = List::of;
 
     private record Key(String name, String type, @Nullable String defaultValue) {
     }
@@ -75,25 +74,22 @@ public final class LiveValues {
                 () -> mapped(type, prefix));
     }
 
-    /** Updates all live values to {@code state}, or to a later one. */
-    public void follow(SeenState state) {
+    /** Also refreshes the cached names. Without that, maps and lists would not get new elements. */
+    @Override
+    public CompletableFuture<Void> follow(SeenState state) {
+        takeUpNames(state);
         values.values().forEach(it -> it.follow(state));
+        return CompletableFuture.completedFuture(null);
     }
 
-    /** How many live values keep an earlier value, because the present one is invalid. */
-    public long countStaleLiveValues() {
-        return values.values().stream().filter(LiveValue::isStale).count();
+    @Override
+    public boolean follows(String name) {
+        return values.values().stream().anyMatch(it -> it.hasRead(name));
     }
 
-    /** Describes everything that keeps an earlier value, because it can't use the present one. */
-    public List<String> describeStale() {
-        return Stream.concat(values.values().stream().filter(LiveValue::isStale).map(Followed::description).sorted(),
-                otherStale.get().stream()).toList();
-    }
-
-    /** @param beansAndSettings describes those that can't use the present values */
-    public void alsoStale(Supplier<List<String>> beansAndSettings) {
-        otherStale = beansAndSettings;
+    @Override
+    public Stream<StalePlace> stale() {
+        return values.values().stream().flatMap(it -> Stream.ofNullable(it.stale()));
     }
 
     /** If this thread records {@link Inputs}, they now include which names there are below {@code prefix}. */

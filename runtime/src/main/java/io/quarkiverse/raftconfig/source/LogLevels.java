@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -27,7 +28,7 @@ import io.smallrye.config.SmallRyeConfig;
  * <p>
  * Replicated values don't change the level of the audit log: the configuration without them decides.
  */
-public final class LogLevels {
+public final class LogLevels implements LivePart {
     private static final String LEVEL = "level";
     /** Fixed by the build: the application has no code for lower levels, or ignores them. */
     private static final String MIN_LEVEL = "min-level";
@@ -47,7 +48,8 @@ public final class LogLevels {
     }
 
     /** @param state that the configuration has taken up */
-    public synchronized void follow(SeenState state) {
+    @Override
+    public synchronized CompletableFuture<Void> follow(SeenState state) {
         Set<String> now = new TreeSet<>();
         Stream.concat(Stream.of(""), config.getProfiles().stream().map(profile -> Name.withProfile(profile, "")))
                 .flatMap(profile -> new ConfigTable(state.revision(), state.properties())
@@ -63,6 +65,17 @@ public final class LogLevels {
         }
         replicated = now;
         isFirst = false;
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public boolean follows(String name) {
+        return LogLevel.category(name) != null;
+    }
+
+    @Override
+    public Stream<StalePlace> stale() {
+        return Stream.empty();
     }
 
     /** @param level null for that of the parent category */

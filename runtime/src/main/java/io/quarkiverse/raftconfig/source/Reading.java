@@ -6,10 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.state.ApplicationState;
 import io.quarkiverse.raftconfig.state.SeenState;
 
@@ -92,6 +94,16 @@ final class Reading {
     List<String> changed(SeenState later) {
         return seen.entrySet().stream().filter(it -> !it.getValue().equals(Optional.ofNullable(later.find(it.getKey()))))
                 .map(Map.Entry::getKey).toList();
+    }
+
+    /** The names, without profiles, for which this read has found something else than {@code earlier}. */
+    Set<String> changedSince(Reading earlier) {
+        return seen.keySet().stream().filter(name -> !value(name).equals(earlier.value(name)))
+                .map(name -> Name.of(name).withoutProfile()).collect(Collectors.toSet());
+    }
+
+    private Optional<String> value(String name) {
+        return seen.getOrDefault(name, Optional.empty()).map(Property::value);
     }
 
     ApplicationState state() {

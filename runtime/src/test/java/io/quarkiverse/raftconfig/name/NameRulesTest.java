@@ -178,11 +178,10 @@ class NameRulesTest {
 
     @Test
     void declaredNumbersAndSwitchesAreShownUnlessTheOperatorListsThem() {
-        NameRules rules = new NameRules(NameRules.PROTECTED, NameRules.SECRET);
-        NameRules listed = new NameRules(NameRules.PROTECTED, NameRules.matching(List.of("shop.secret-*")));
-        for (NameRules it : List.of(rules, listed)) {
-            it.showTypes("shop.secret-sale"::equals);
-        }
+        DeclaredNames declared = new DeclaredNames("shop.secret-sale"::equals, name -> false, null);
+        NameRules rules = new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of(), declared);
+        NameRules listed = new NameRules(NameRules.PROTECTED, NameRules.matching(List.of("shop.secret-*")), List.of(),
+                List.of(), declared);
         assertThat(rules.isSecret("shop.secret-sale")).isFalse();
         assertThat(rules.isSecret("shop.secret-code")).isTrue();
         assertThat(listed.isSecret("shop.secret-sale")).isTrue();

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.name.NameRules;
+import io.quarkiverse.raftconfig.state.InternalNames;
 
 /** A setting with several names is one setting for all rules. */
 class DeclaredSettingsTest {
@@ -22,7 +24,7 @@ class DeclaredSettingsTest {
 
     @Test
     void exactlyTheDeclaredNamesAreOpen() {
-        NameRules rules = open(new NameRules(null, NameRules.SECRET));
+        NameRules rules = open(null, List.of());
 
         assertThat(ADDRESS).noneMatch(rules::isProtected);
         assertThat(List.of(POOL, "%prod." + POOL, ALL_TIMEOUTS, "quarkus.rest-client.bank.headers.X-Tenant"))
@@ -64,7 +66,7 @@ class DeclaredSettingsTest {
 
     @Test
     void aReferenceOfASecuritySettingProtectsAllNames() {
-        NameRules rules = open(new NameRules(null, NameRules.SECRET));
+        NameRules rules = open(null, List.of());
 
         rules.protectReferences("quarkus.oidc.auth-server-url", List.of(URL));
 
@@ -101,7 +103,7 @@ class DeclaredSettingsTest {
 
     @Test
     void aRightForOneNameCoversTheOthersButNoOtherSetting() {
-        NameRules rules = open(new NameRules(null, NameRules.SECRET));
+        NameRules rules = open(null, List.of());
 
         assertThat(List.of(OLD_URL, "quarkus.rest-client.\"bank.Api\".uri"))
                 .allMatch(name -> rules.isCovered(name, it -> it.startsWith("quarkus.rest-client.bank.")));
@@ -122,14 +124,14 @@ class DeclaredSettingsTest {
     }
 
     private static NameRules protecting(String... globs) {
-        return open(new NameRules(List.of(globs), NameRules.SECRET));
+        return open(List.of(globs), List.of());
     }
 
     private static NameRules listing(String name) {
-        return open(new NameRules(null, NameRules.SECRET, List.of(name), List.of(name)));
+        return open(null, List.of(name));
     }
 
-    private static NameRules open(NameRules rules) {
+    private static NameRules open(@Nullable List<String> protectedNames, List<String> listed) {
         List<Declaration> all = new ArrayList<>();
         ADDRESS.forEach(it -> all.add(setting("bank.Api", "url", it)));
         List.of(POST_URL, SHARED_URL).forEach(it -> all.add(setting("post.Api", "url", it)));
@@ -138,8 +140,8 @@ class DeclaredSettingsTest {
         all.add(setting("bank.Api", "timeout", TIMEOUT));
         all.add(setting("bank.Api", "timeout", ALL_TIMEOUTS).with(Trait.DEFAULT));
         all.add(setting("Pool", "size", POOL));
-        rules.open(new DeclaredSettings(SchemaText.read(SchemaText.write(List.of(), all))));
-        return rules;
+        return new NameRules(protectedNames, NameRules.SECRET, listed, listed,
+                SchemaText.read(SchemaText.write(List.of(), all)).declaredNames(InternalNames::propertyOf));
     }
 
     private static Declaration setting(String owner, String member, String name) {

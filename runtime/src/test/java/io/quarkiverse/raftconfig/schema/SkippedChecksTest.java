@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.source.Forms;
+import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.state.ClearState;
@@ -80,7 +81,8 @@ class SkippedChecksTest {
         Schema schema = Schema.of(application);
         PropertyUses uses = new PropertyUses(schema, reads.reads(),
                 new Readers(schema, config, source, reads.reads(), () -> List.of(extensions)),
-                new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of());
+                new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of(),
+                new LiveParts(ClearState.EMPTY::seen, Runnable::run));
         return new NextStart(schema, uses, new ImaginedConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application),
                 new DeclaredValues(schema, config, ConfigRecipe.PLAIN,
                         Validation.buildDefaultValidatorFactory().getValidator(),

@@ -133,7 +133,7 @@ class ListsAndMapsTest {
 
         // and the live value is without it as soon as it follows
         values.takeUpNames(States.seen(state));
-        values.follow(States.seen(state));
+        values.follow(States.seen(state)).join();
         assertThat(element.get()).isEqualTo(Optional.empty());
     }
 
@@ -237,7 +237,7 @@ class ListsAndMapsTest {
 
             // and then everybody sees the form that was written last
             values.takeUpNames(States.seen(state));
-            values.follow(States.seen(state));
+            values.follow(States.seen(state)).join();
             if (list != null) {
                 lists(config).forEach(it -> assertThat(it.get()).isEqualTo(list));
             }

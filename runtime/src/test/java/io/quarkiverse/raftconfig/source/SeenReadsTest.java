@@ -28,7 +28,7 @@ class SeenReadsTest {
     private final NameRules names = new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of("rate.*"), List.of("rate.*"));
     private final Schema schema = Schema.of(getClass().getClassLoader());
     private final PropertyUses uses = new PropertyUses(schema, seen, new Readers(schema, config, source, seen, List::of), names,
-            config.getProfiles());
+            config.getProfiles(), new LiveParts(ClearState.EMPTY::seen, Runnable::run));
 
     @Test
     void whatTheStartAsksForNeedsARestartHoweverOftenItAsks() {

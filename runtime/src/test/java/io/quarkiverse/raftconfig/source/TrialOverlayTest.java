@@ -78,7 +78,7 @@ class TrialOverlayTest {
 
     private void follow() {
         values.takeUpNames(seen());
-        values.follow(seen());
+        values.follow(seen()).join();
     }
 
     private String shown() {
@@ -138,8 +138,8 @@ class TrialOverlayTest {
     void aValueThatCanNotBeReadMakesALiveValueStale() {
         begin(put("price", "many"));
         assertThat(price.get()).isEqualTo(1);
-        assertThat(values.countStaleLiveValues()).isEqualTo(2);
+        assertThat(values.stale().count()).isEqualTo(2);
         end();
-        assertThat(values.countStaleLiveValues()).isZero();
+        assertThat(values.stale().count()).isZero();
     }
 }

@@ -46,7 +46,6 @@ import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
 import io.quarkiverse.raftconfig.schema.Declaration;
-import io.quarkiverse.raftconfig.schema.DeclaredSettings;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.ImaginedConfig;
 import io.quarkiverse.raftconfig.schema.NextStart;
@@ -59,11 +58,13 @@ import io.quarkiverse.raftconfig.secrets.Encryption;
 import io.quarkiverse.raftconfig.secrets.Keyring;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.source.Forms;
+import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.LiveValues;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.InternalNames;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
@@ -111,12 +112,11 @@ public final class WiredNode {
     public WiredNode(Node node, Loop loop, Deployment deployment) {
         this.node = node;
         this.loop = loop;
+        Schema schema = schema(deployment.declared());
         NameRules names = new NameRules(deployment.protectedNames(), NameRules.SECRET, deployment.tried(),
-                deployment.approved());
+                deployment.approved(), schema.declaredNames(InternalNames::propertyOf));
         encryption = new Encryption(id(), KEYS, names, Map::of);
         shown = new ShownState(node, encryption, loop::execute);
-        Schema schema = schema(deployment.declared());
-        names.open(new DeclaredSettings(schema));
         RaftConfigSource source = new RaftConfigSource(shown::now, names::isProtected, name -> false,
                 new Forms(schema::isMap, schema::isMappedMap, schema::isSingle), 270, true, loop::execute);
         ReadsInterceptor reads = new ReadsInterceptor();
@@ -125,7 +125,9 @@ public final class WiredNode {
         ClassLoader application = getClass().getClassLoader();
         DeclaredValues values = new DeclaredValues(schema, config, ConfigRecipe.PLAIN, VALIDATOR, application);
         Readers readers = new Readers(schema, config, source, reads.reads(), List::of);
-        PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, List.of(PROFILE));
+        LiveParts parts = new LiveParts(shown::now, loop::execute,
+                new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY));
+        PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, List.of(PROFILE), parts);
         ImaginedConfig imagined = new ImaginedConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application);
         OldValues oldValues = new OldValues(schema, uses, reads.reads(), imagined, shown.now(), shown::now);
         uses.startHasEnded(loop::execute);
@@ -133,11 +135,10 @@ public final class WiredNode {
         client = new ConfigClient(node, new WriteRules(WriteLimits.DEFAULTS, new Declared(values, start), encryption),
                 new OnLoop(loop::execute), 100);
         api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), schema, values, uses, oldValues,
-                new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY),
-                new Shadows(config, source), WatchTimes.DEFAULTS,
+                parts, new Shadows(config, source), WatchTimes.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true), new DiskSpace(null),
                 new ExtensionVersion("test"));
-        node.runs(new Running(new ApplicationHere(new Build(deployment.name(), schema.fingerprint()), uses, Set.of(PROFILE),
+        node.runs(new InTrials(new ApplicationHere(new Build(deployment.name(), schema.fingerprint()), uses, Set.of(PROFILE),
                 names, shown, null), schema, values, config));
         makePlannedChanges();
     }
@@ -262,7 +263,7 @@ public final class WiredNode {
     }
 
     /** {@link ApplicationHere} without beans. In a trial it is at work, and objects if it can't read one of its properties. */
-    private record Running(ApplicationHere here, Schema schema, DeclaredValues values, Config config) implements Application {
+    private record InTrials(ApplicationHere here, Schema schema, DeclaredValues values, Config config) implements Application {
         @Override
         public Build build() {
             return here.build();

@@ -39,7 +39,7 @@ import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Schema;
-import io.quarkiverse.raftconfig.source.LiveValues;
+import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
@@ -70,7 +70,7 @@ public class ApiResource {
     private final ClusterOperations operations;
 
     public ApiResource(Node node, ConfigClient client, Responses responses, Schema declared, DeclaredValues values,
-            PropertyUses uses, OldValues oldValues, LiveValues liveValues, Shadows shadows, WatchTimes times,
+            PropertyUses uses, OldValues oldValues, LiveParts parts, Shadows shadows, WatchTimes times,
             ConsoleSettings settings, DiskSpace disk,
             ExtensionVersion version) {
         WriteResponses writeResponses = new WriteResponses(node, client, uses, shadows);
@@ -84,7 +84,7 @@ public class ApiResource {
         this.files = new PropertyFiles(responses, writeResponses, client, shadows, uses);
         this.watches = new WatchReads(responses, client, times);
         this.spring = new SpringReads(responses, client, shadows);
-        this.status = new StatusReads(node, declared, oldValues, liveValues, client, version, disk, settings);
+        this.status = new StatusReads(node, declared, oldValues, parts, client, version, disk, settings);
         this.callers = new CallerReads();
         this.schema = new SchemaReads(client, declared, values);
         this.effective = new EffectiveReads(node, client, uses, oldValues, shadows,

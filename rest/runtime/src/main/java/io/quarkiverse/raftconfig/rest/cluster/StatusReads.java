@@ -31,7 +31,8 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.secrets.Encryption;
-import io.quarkiverse.raftconfig.source.LiveValues;
+import io.quarkiverse.raftconfig.source.LiveParts;
+import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -45,21 +46,21 @@ public final class StatusReads {
     private final Node node;
     private final Schema schema;
     private final OldValues oldValues;
-    private final LiveValues liveValues;
+    private final LiveParts parts;
     private final Encryption encryption;
     private final long stateBytesMax;
     private final ExtensionVersion version;
     private final DiskSpace disk;
     private final ConsoleSettings settings;
 
-    public StatusReads(Node node, Schema schema, OldValues oldValues, LiveValues liveValues, ConfigClient client,
+    public StatusReads(Node node, Schema schema, OldValues oldValues, LiveParts parts, ConfigClient client,
             ExtensionVersion version,
             DiskSpace disk, ConsoleSettings settings) {
         this.node = node;
         this.schema = schema;
         this.encryption = client.rules().encryption();
         this.oldValues = oldValues;
-        this.liveValues = liveValues;
+        this.parts = parts;
         this.stateBytesMax = client.rules().limits().store().bytes();
         this.version = version;
         this.disk = disk;
@@ -111,7 +112,7 @@ public final class StatusReads {
                 .put("wayOut", wayOut(status))
                 .put("place", status.place().name())
                 .put("waitingFor", status.waitingFor());
-        liveValues.describeStale().forEach(view.putArray("stale")::add);
+        parts.stale().stream().map(StalePlace::description).forEach(view.putArray("stale")::add);
         ObjectNode application = view.putObject("application").put("name", settings.application()).put("color",
                 settings.color());
         settings.profiles().forEach(application.putArray("profiles")::add);

@@ -1,0 +1,58 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.schema.Effect;
+import io.quarkiverse.raftconfig.schema.NextStart;
+import io.quarkiverse.raftconfig.schema.PropertyUses;
+import io.quarkiverse.raftconfig.schema.Schema;
+import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.Transaction.Change;
+import io.quarkiverse.raftconfig.write.ValueRules;
+
+/** Which values the application on this node can use: by its declarations, its reads and its next start. */
+record ApplicationChecks(Schema schema, PropertyUses uses, DeclaredValues values, NextStart start) implements ValueRules {
+    @Override
+    public List<String> problems(String name, String value) {
+        return values.problems(name, value);
+    }
+
+    @Override
+    public List<String> problemsWhereDeclared(String name, String value) {
+        return values.problemsWhereDeclared(name, value);
+    }
+
+    @Override
+    public String elementAround(String name) {
+        return schema.elementAround(name);
+    }
+
+    @Override
+    public boolean mayPreventNextStart(Change change) {
+        return start.mayDependOn(change);
+    }
+
+    @Override
+    public List<Violation> problemsOfNextStart(List<Change> changes, ImaginedState before) {
+        return start.problems(changes, before);
+    }
+
+    @Override
+    public @Nullable String whyUnused(String name) {
+        if (uses.effect(name) != Effect.UNUSED) {
+            return null;
+        }
+        String nearest = uses.nearest(name);
+        return "is not used by this application. "
+                + (nearest == null ? "Correct or remove it" : "Did you mean " + nearest + "?");
+    }
+
+    @Override
+    public boolean needsRestart(String name) {
+        return uses.needsRestart(name);
+    }
+}

@@ -1,0 +1,56 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.schema.Schema;
+import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.settings.StartupValues;
+import io.quarkiverse.raftconfig.source.ConfigRecipe;
+import io.quarkiverse.raftconfig.source.Forms;
+import io.quarkiverse.raftconfig.source.RaftConfigSource;
+import io.quarkiverse.raftconfig.source.ReadsInterceptor;
+import io.quarkiverse.raftconfig.state.SeenState;
+
+/**
+ * The application builds its configuration, with the replicated properties as one source.
+ *
+ * @param view what the node has to show
+ * @param values what the application sees of that
+ */
+record Booting(RunningNode node, Schema schema, ConfigRecipe recipe, ReadsInterceptor reads, ShownState view,
+        StartupValues values, RaftConfigSource source, StartAttempt attempt) implements StartPhase {
+
+    /**
+     * @param unlistedNames true for names that are hidden from the application
+     * @param expressions whether the application's configuration expands expressions
+     * @throws ConfigurationException if {@code startup.values} names a revision that this node does not have
+     */
+    static Booting of(RunningNode node, Schema schema, ConfigRecipe recipe, ReadsInterceptor reads,
+            Predicate<String> unlistedNames, boolean expressions) {
+        RaftConfigSettings settings = node.settings().mapping();
+        ShownState view = new ShownState(node.node(), node.encryption(), node::onNotifier);
+        StartupValues values = StartupValues.of(settings.startup().values(), view::now);
+        if (!values.areAll()) {
+            RaftConfigLog.LOG.valuesLeftOut(node.id(), values.setting());
+        }
+        RaftConfigSource source = new RaftConfigSource(values.state(), node.nameRules()::isProtected, unlistedNames,
+                new Forms(schema::isMap, schema::isMappedMap, schema::isSingle), settings.ordinal(), expressions,
+                node::onNotifier);
+        SeenState first = values.state().get();
+        List<String> unlisted = first.properties().keySet().stream().filter(unlistedNames).toList();
+        if (!unlisted.isEmpty()) {
+            RaftConfigLog.LOG.notMapped(node.id(), unlisted.size(), unlisted.get(0));
+        }
+        return new Booting(node, schema, recipe, reads, view, values, source, new StartAttempt(node, first));
+    }
+
+    /** Calls {@code listener} on the notifier thread after each change that the application sees. */
+    void afterEachChange(Consumer<SeenState> listener) {
+        if (values.areAll()) {
+            view.addListener(listener);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import io.quarkiverse.raftconfig.core.Role;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.name.NameRules;
+import io.quarkiverse.raftconfig.schema.References;
+import io.quarkiverse.raftconfig.settings.PrefixNames;
+import io.quarkiverse.raftconfig.settings.SettingsReader;
+import io.quarkiverse.raftconfig.source.LiveParts;
+import io.quarkiverse.raftconfig.source.LiveValues;
+import io.quarkiverse.raftconfig.source.LogLevels;
+import io.quarkiverse.raftconfig.state.SeenState;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.ConfigValidator;
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.SmallRyeConfig;
+
+/**
+ * The application's configuration is complete. Its cached names, the live values and the log levels follow each change.
+ *
+ * @param classes loads the application's classes
+ */
+record Configured(Booting booting, SmallRyeConfig config, ClassLoader classes, LiveValues liveValues, LiveParts parts)
+        implements StartPhase {
+
+    /**
+     * @param validator checks the constraints of live mappings
+     * @throws ConfigurationException if {@code config} has settings of this node that were not visible when the node started
+     */
+    static Configured of(Booting booting, SmallRyeConfig config, ClassLoader classes, ConfigValidator validator) {
+        protectReferences(booting, config);
+        rejectLateSettings(booting, config);
+        Supplier<SeenState> state = booting.values().state();
+        LiveValues liveValues = new LiveValues(booting.source(), state, config, booting.recipe(), classes, validator);
+        LiveParts parts = new LiveParts(state, booting.node()::onNotifier, liveValues,
+                new LogLevels(config, booting.source()));
+        booting.afterEachChange(after -> {
+            var unused = parts.follow(after);
+        });
+        var unused = parts.follow(state.get());
+        return new Configured(booting, config, classes, liveValues, parts);
+    }
+
+    /**
+     * Finds the names to which settings refer. Those of security settings become protected. Warns if there are values of
+     * such names: an older version may have stored them.
+     */
+    private static void protectReferences(Booting booting, SmallRyeConfig config) {
+        NameRules names = booting.node().nameRules();
+        SecuritySettingsInterceptor.readAll(config.getPropertyNames().iterator(), config::getConfigValue);
+        booting.source().protectedNamesChanged();
+        References.restrict(config, booting.source(), names, booting.schema());
+        String ignored = booting.node().node().state().visible().table().properties().keySet().stream()
+                .filter(name -> names.referringSetting(name) != null)
+                .map(name -> name + " by " + names.referringSetting(name)).collect(Collectors.joining(", "));
+        if (!ignored.isEmpty()) {
+            RaftConfigLog.LOG.referencesIgnored(booting.node().id(), ignored);
+        }
+    }
+
+    private static void rejectLateSettings(Booting booting, SmallRyeConfig config) {
+        // Otherwise a setting whose expression refers to a replicated property would seem to have been set too late.
+        booting.source().without(() -> SettingsReader.names().stream().map(config::getConfigValue).toList())
+                .forEach(setting -> rejectIfLate(setting, booting.node()));
+        PrefixNames.among(config.getPropertyNames().iterator())
+                .forEach(name -> rejectIfLate(config.getConfigValue(name), booting.node()));
+    }
+
+    /** Rejects a setting that has no effect, because it was not visible when the node started. */
+    private static void rejectIfLate(ConfigValue setting, RunningNode node) {
+        boolean isDefault = setting.getConfigSourceOrdinal() == Integer.MIN_VALUE;
+        if (!isDefault && !Objects.equals(setting.getValue(), node.settings().initial().get(setting.getName()))) {
+            Path directory = node.settings().dataDir();
+            throw new ConfigurationException(setting.getName() + " is set in " + setting.getConfigSourceName()
+                    + ", which is read after the node has started, so it has no effect. Set it as a system property, as an "
+                    + "environment variable, in .env or in application.properties."
+                    + (directory == null || node.status().role() == Role.OBSERVER ? ""
+                            : " If this was the first start, empty " + directory.toAbsolutePath()
+                                    + " before the next one: the node may have founded a cluster without this setting."),
+                    Set.of(setting.getName()));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.quarkiverse.raftconfig.source;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+import io.quarkiverse.raftconfig.state.SeenState;
+
+/**
+ * The one list of all that follows changes in this application. Every answer about that comes from here, so the answers can't
+ * disagree. Thread-safe.
+ */
+public final class LiveParts {
+    private final Supplier<SeenState> state;
+    private final Executor notifier;
+    private final List<LivePart> parts;
+
+    /**
+     * @param state that the application sees
+     * @param parts in the order in which they get a change
+     */
+    public LiveParts(Supplier<SeenState> state, Executor notifier, LivePart... parts) {
+        this.state = state;
+        this.notifier = notifier;
+        this.parts = new CopyOnWriteArrayList<>(parts);
+    }
+
+    public void add(LivePart part) {
+        parts.add(part);
+    }
+
+    /** See {@link LivePart#follow}. */
+    public CompletableFuture<Void> follow(SeenState changed) {
+        return CompletableFuture.allOf(parts.stream().map(it -> it.follow(changed)).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /**
+     * Completes when all parts use the state that is the newest now, or have failed to. Never blocks. It does not complete if
+     * the node stops first.
+     */
+    public CompletableFuture<Void> catchUp() {
+        return CompletableFuture.supplyAsync(() -> follow(state.get()), notifier).thenCompose(followed -> followed);
+    }
+
+    /** See {@link LivePart#follows}. */
+    public boolean follows(String name) {
+        return parts.stream().anyMatch(it -> it.follows(name));
+    }
+
+    public List<StalePlace> stale() {
+        return parts.stream().flatMap(it -> it.stale().sorted(Comparator.comparing(StalePlace::description))).toList();
+    }
+}
