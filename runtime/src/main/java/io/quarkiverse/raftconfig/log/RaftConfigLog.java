@@ -437,6 +437,16 @@ public interface RaftConfigLog extends BasicLogger {
     void notFollowed(String what, long revision, String reason);
 
     @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5341, value = "%s could be created only with a tried or temporary value, which has ended. Its calls fail "
+            + "again, as they did before. Write a valid value.")
+    void instanceLost(String what);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5342, value = "A config source of the application can't list its names: %s. Changes of replicated "
+            + "properties are applied with the names that the other sources had before. Correct that source.")
+    void namesNotListed(String failure);
+
+    @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5308, value = "An old instance of %s threw an exception while it was destroyed: %s. It may have left "
             + "resources open.")
     void notDestroyed(String what, String reason);

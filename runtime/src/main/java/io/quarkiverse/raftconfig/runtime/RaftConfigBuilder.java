@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.source.NamesInterceptor;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkus.runtime.configuration.ConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -11,6 +12,8 @@ public final class RaftConfigBuilder implements ConfigBuilder {
         ToolCommand.runIfGiven();
         SecuritySettingsInterceptor security = new SecuritySettingsInterceptor();
         ReadsInterceptor reads = new ReadsInterceptor();
-        return builder.withInterceptors(security, reads).withSources(new RaftConfigSourceFactory(security, reads, builder));
+        NamesInterceptor names = new NamesInterceptor();
+        return builder.withInterceptors(security, reads, names)
+                .withSources(new RaftConfigSourceFactory(security, reads, names, builder));
     }
 }

@@ -9,6 +9,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.settings.SettingsReader;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
+import io.quarkiverse.raftconfig.source.NamesInterceptor;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.state.InternalNames;
@@ -33,12 +34,15 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
 
     private final SecuritySettingsInterceptor security;
     private final ReadsInterceptor reads;
+    private final NamesInterceptor listing;
     private final SmallRyeConfigBuilder builder;
 
-    /** @param builder of the application's configuration, with the two interceptors */
-    RaftConfigSourceFactory(SecuritySettingsInterceptor security, ReadsInterceptor reads, SmallRyeConfigBuilder builder) {
+    /** @param builder of the application's configuration, with these interceptors */
+    RaftConfigSourceFactory(SecuritySettingsInterceptor security, ReadsInterceptor reads, NamesInterceptor listing,
+            SmallRyeConfigBuilder builder) {
         this.security = security;
         this.reads = reads;
+        this.listing = listing;
         this.builder = builder;
     }
 
@@ -63,6 +67,7 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         node.enter(booting);
         RaftConfigSource source = booting.source();
         security.guardsAgainst(source);
+        listing.protects(source);
         return List.of(source, source.lastValues());
     }
 
