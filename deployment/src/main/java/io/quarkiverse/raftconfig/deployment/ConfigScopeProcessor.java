@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.deployment;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import jakarta.annotation.PreDestroy;
@@ -24,10 +25,12 @@ import io.quarkiverse.raftconfig.live.LiveJudge;
 import io.quarkiverse.raftconfig.live.LiveMappings;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkiverse.raftconfig.runtime.LiveLifecycle;
+import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
+import io.quarkus.arc.deployment.BeanContainerBuildItem;
 import io.quarkus.arc.deployment.BeanDiscoveryFinishedBuildItem;
 import io.quarkus.arc.deployment.ContextRegistrationPhaseBuildItem;
 import io.quarkus.arc.deployment.ContextRegistrationPhaseBuildItem.ContextConfiguratorBuildItem;
@@ -41,6 +44,9 @@ import io.quarkus.arc.processor.DotNames;
 import io.quarkus.arc.processor.ObserverInfo;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.annotations.Consume;
+import io.quarkus.deployment.annotations.ExecutionTime;
+import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.ConfigClassBuildItem;
 import io.quarkus.runtime.Startup;
@@ -98,6 +104,19 @@ public final class ConfigScopeProcessor {
                         && JandexTypes.withSuperclasses(it.declaration().asClass(), classes)
                                 .anyMatch(type -> type.hasAnnotation(PreDestroy.class)))
                 .transform(it -> it.add(CountsCalls.class))));
+    }
+
+    /** Such a bean depends on which names there are. */
+    @BuildStep(onlyIf = RaftConfigEnabled.class)
+    @Record(ExecutionTime.STATIC_INIT)
+    @Consume(BeanContainerBuildItem.class)
+    void beansThatListNames(RaftConfigRecorder recorder, ValidationPhaseBuildItem phase, CombinedIndexBuildItem index) {
+        NameListings listings = new NameListings(index.getIndex());
+        Set<String> beans = phase.getContext().beans().withScope(SCOPE).stream().filter(listings::areMadeBy)
+                .map(BeanInfo::getIdentifier).collect(Collectors.toCollection(TreeSet::new));
+        if (!beans.isEmpty()) {
+            recorder.beansListNames(beans);
+        }
     }
 
     /** Only the first instance would be initialized. */

@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +19,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -30,7 +36,10 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -46,17 +55,22 @@ import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.StalePlace;
+import io.quarkus.arc.ClientProxy;
+import io.quarkus.runtime.Startup;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
 
 /** A bean of the scope is created anew when something changes that it has read during its creation, and only then. */
 class ConfigScopedTest {
     @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
-            .overrideConfigKey("pair.label", "${pair.word:plain} pair");
+    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
+            .withApplicationRoot(jar -> jar.addAsServiceProvider(ConfigSource.class, OtherSource.class))
+            .overrideConfigKey("pair.label", "${pair.word:plain} pair")
+            .setAfterUndeployListener(() -> assertThat(System.clearProperty(LastCaller.RESULT)).isEqualTo("open"));
 
     @Inject
     ConfigStore store;
@@ -82,6 +96,13 @@ class ConfigScopedTest {
     Link link;
     @Inject
     Supplier<String> produced;
+    @Inject
+    Poller poller;
+    @Inject
+    Routes routes;
+    @Inject
+    @ConfigProperty(name = "ways.map")
+    LiveValue<Optional<Map<String, String>>> liveMap;
 
     @Test
     void aChangeReachesTheBeansThatHaveReadItAndNoOthers() {
@@ -261,6 +282,77 @@ class ConfigScopedTest {
         assertThat(Producer.DISPOSED).doesNotContain("two");
     }
 
+    @Test
+    void anInstanceIsDestroyedThoughItsTimerCallsIt() {
+        write("poller.name", "timer");
+        Runnable timer = ClientProxy.unwrap(poller)::poll;
+
+        write("poller.name", "after the timer");
+
+        skipSecondsUntil(() -> {
+            timer.run();
+            return Poller.CLOSED.contains("timer");
+        });
+    }
+
+    @Test
+    void anInstanceIsDestroyedThoughItsOwnLoopNeverEnds() {
+        write("poller.name", "loop");
+        CompletableFuture<Void> loop = CompletableFuture.runAsync(ClientProxy.unwrap(poller)::loop);
+        await().atMost(ONE_MINUTE).until(poller::isLooping);
+
+        write("poller.name", "after the loop");
+
+        // then it gets some time for its own work, and is stopped after that
+        skipSeconds(10);
+        assertThat(loop).isNotDone();
+        skipSecondsUntil(loop::isDone);
+    }
+
+    @Test
+    void aUniThatOutlivesItsInstanceDoesNotRunTheMethodAgain() {
+        write("poller.name", "charging");
+        AtomicInteger charges = new AtomicInteger();
+        Uni<Integer> memoized = poller.charge(charges);
+        assertThat(memoized.await().atMost(ONE_MINUTE)).isOne();
+
+        write("poller.name", "after the charge");
+        skipSecondsUntil(() -> Poller.CLOSED.contains("charging"));
+
+        assertThat(memoized.await().atMost(ONE_MINUTE)).isOne();
+        assertThat(charges).hasValue(1);
+    }
+
+    @Test
+    void aBeanThatListsTheNamesGetsNewOnes() {
+        Object other = poller.self();
+
+        write("route.north", "1");
+        assertThat(routes.names()).containsExactly("route.north");
+        write(Changes.none().remove("route.north").put("route.south", "1"));
+        assertThat(routes.names()).containsExactly("route.south");
+
+        // but a bean that lists them only in its calls stays
+        assertThat(poller.self()).isSameAs(other);
+        assertThat(poller.names()).contains("route.south");
+    }
+
+    @Test
+    void aNewNameArrivesWhileAnotherSourceCannotListItsOwn() {
+        OtherSource.isDown = true;
+        try {
+            write(Changes.none().put("ways.map.during", "outage").put("quarkus.log.category.outage.level", "ERROR"));
+
+            assertThat(ways.all()).contains("during=outage", "other=source");
+            await().atMost(ONE_MINUTE).untilAsserted(() -> {
+                assertThat(liveMap.get().orElseThrow()).containsEntry("during", "outage").containsEntry("other", "source");
+                assertThat(Logger.getLogger("outage").isLoggable(Level.WARNING)).isFalse();
+            });
+        } finally {
+            OtherSource.isDown = false;
+        }
+    }
+
     private void write(String name, String value) {
         write(Changes.none().put(name, value));
     }
@@ -422,6 +514,114 @@ class ConfigScopedTest {
         @PreDestroy
         void close() {
             CLOSED.add(address);
+        }
+    }
+
+    @ConfigScoped
+    public static class Poller {
+        static final List<String> CLOSED = new CopyOnWriteArrayList<>();
+
+        private final Semaphore stop = new Semaphore(0);
+        private volatile boolean isClosed;
+        @ConfigProperty(name = "poller.name", defaultValue = "first")
+        String name;
+
+        void poll() {
+        }
+
+        void loop() {
+            stop.acquireUninterruptibly();
+        }
+
+        boolean isLooping() {
+            return stop.hasQueuedThreads();
+        }
+
+        String condition() {
+            return isClosed ? "closed" : "open";
+        }
+
+        Uni<Integer> charge(AtomicInteger charges) {
+            return Uni.createFrom().item(charges::incrementAndGet).memoize().indefinitely();
+        }
+
+        List<String> names() {
+            return StreamSupport.stream(ConfigProvider.getConfig().getPropertyNames().spliterator(), false).toList();
+        }
+
+        Poller self() {
+            return this;
+        }
+
+        @PreDestroy
+        void close() {
+            isClosed = true;
+            CLOSED.add(name);
+            stop.release();
+        }
+    }
+
+    /** ArC destroys it after all beans with a normal scope. */
+    @Singleton
+    @Startup
+    public static class LastCaller {
+        /** A system property, because the application has a class loader of its own. */
+        static final String RESULT = "config-scoped-test.last-call";
+
+        @Inject
+        Poller poller;
+
+        @PreDestroy
+        void close() {
+            System.setProperty(RESULT, poller.condition());
+        }
+    }
+
+    @Dependent
+    public static class RouteNames {
+        final List<String> all = new ArrayList<>();
+
+        @PostConstruct
+        void find() {
+            Stream.of("route.").forEach(this::addBelow);
+        }
+
+        private void addBelow(String prefix) {
+            ConfigProvider.getConfig().getPropertyNames().forEach(all::add);
+            all.removeIf(it -> !it.startsWith(prefix));
+        }
+    }
+
+    @ConfigScoped
+    public static class Routes {
+        @Inject
+        RouteNames names;
+
+        List<String> names() {
+            return names.all;
+        }
+    }
+
+    public static class OtherSource implements ConfigSource {
+        private static final Map<String, String> VALUES = Map.of("ways.map.other", "source");
+        static volatile boolean isDown;
+
+        @Override
+        public Set<String> getPropertyNames() {
+            if (isDown) {
+                throw new IllegalStateException("down");
+            }
+            return VALUES.keySet();
+        }
+
+        @Override
+        public @Nullable String getValue(String name) {
+            return VALUES.get(name);
+        }
+
+        @Override
+        public String getName() {
+            return "other";
         }
     }
 

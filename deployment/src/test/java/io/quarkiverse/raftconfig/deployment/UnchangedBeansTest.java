@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,10 +22,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
+import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.runtime.StartupEvent;
@@ -97,13 +100,19 @@ class UnchangedBeansTest {
     void aBeanThatCannotBeCreatedFailsItsCallsAndNotTheStart() {
         assertThatThrownBy(unfinished::key).hasMessage("no key");
 
-        write(Changes.none().put("unfinished.key", "k"));
-
-        assertThat(unfinished.key()).isEqualTo("k");
-
-        // and when the value ends, for instance with a trial, then the instance does not outlive it
+        // when it gets a temporary value, then its instance does not outlive that
+        store.put("unfinished.key", "for now", WriteOptions.DEFAULTS.withUntil(Instant.now().plusSeconds(3600)));
+        updates.catchUp().join();
+        assertThat(unfinished.key()).isEqualTo("for now");
         write(Changes.none().remove("unfinished.key"));
         assertThatThrownBy(unfinished::key).hasMessage("no key");
+
+        // but when a lasting value is removed, then it keeps its instance as after any failure, and is reported
+        write(Changes.none().put("unfinished.key", "k"));
+        write(Changes.none().remove("unfinished.key"));
+        assertThat(unfinished.key()).isEqualTo("k");
+        assertThat(updates.stale().map(StalePlace::description)).singleElement().asString().contains(Unfinished.class.getName());
+        write(Changes.none().put("unfinished.key", "k"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,7 @@ import jakarta.enterprise.context.spi.CreationalContext;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.source.Inputs;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkus.arc.Arc;
@@ -48,6 +50,7 @@ public final class ConfigContext implements InjectableContext {
     private volatile @Nullable Round replacing;
     private volatile @Nullable RunningConfig config;
     private volatile Supplier<CompletableFuture<Void>> catchUp = () -> CompletableFuture.completedFuture(null);
+    private volatile Set<String> listingBeans = Set.of();
     /** Guarded by this. */
     private boolean isDestroyed;
 
@@ -65,6 +68,18 @@ public final class ConfigContext implements InjectableContext {
         catchUp = rounds;
     }
 
+    /** @param identifiers of the beans whose creation lists the names of the configuration */
+    public void listNames(Set<String> identifiers) {
+        listingBeans = identifiers;
+    }
+
+    /** Called while {@code bean} is created. SmallRye Config lists names from a cache, so only the build can find that out. */
+    void recordListing(InjectableBean<?> bean) {
+        if (listingBeans.contains(bean.getIdentifier())) {
+            Objects.requireNonNull(config).values().dependOnNamesBelow("");
+        }
+    }
+
     /** Null until the configuration is complete. */
     public @Nullable RunningConfig config() {
         return config;
@@ -78,7 +93,7 @@ public final class ConfigContext implements InjectableContext {
             return (T) round.instanceOf((InjectableBean<?>) bean);
         }
         Slot slot = slots.get(bean);
-        return slot == null ? null : (T) slot.instance();
+        return slot == null ? null : (T) slot.handOut();
     }
 
     @Override
@@ -158,9 +173,9 @@ public final class ConfigContext implements InjectableContext {
         }
     }
 
-    /** False if the application has stopped. */
+    /** False if the application has stopped, and no caller waits for the result. */
     private synchronized boolean merge(Round round, Map<Contextual<?>, Slot> result) {
-        if (isDestroyed) {
+        if (isDestroyed && !round.isOfFirstInstance()) {
             return false;
         }
         Map<Contextual<?>, Slot> before = slots;
@@ -174,6 +189,9 @@ public final class ConfigContext implements InjectableContext {
                 unused.remove(slot.used());
                 if (old.used() != null && old.used() != slot.used()) {
                     unused.add(old.used());
+                }
+                if (old.used() != null && slot.used() == null) {
+                    RaftConfigLog.LOG.instanceLost(Objects.requireNonNull(slot.failed()).stale().toString());
                 }
             }
         });
@@ -245,14 +263,29 @@ public final class ConfigContext implements InjectableContext {
         return creation == null ? "beans" : Creation.describe(creation.bean);
     }
 
-    /** Destroys each instance before those that it was made from. */
+    /**
+     * Destroys each instance before those that it was made from. REST clients come last, because a {@code @PreDestroy} method
+     * may call one.
+     * <p>
+     * ArC destroys the {@code @Singleton} beans after that. As with {@code @ApplicationScoped}, a bean that they call then gets
+     * a new instance, which is never destroyed.
+     */
     @Override
     public void destroy() {
         synchronized (this) {
             isDestroyed = true;
         }
-        Stream.concat(used(), replaced.take(it -> true).stream()).sorted(Comparator.comparing(Creation::order).reversed())
-                .forEach(Creation::destroy);
+        List<Creation> all = Stream.concat(used(), replaced.take(it -> true).stream())
+                .sorted(Comparator.comparing((Creation it) -> !Creation.isRestClient(it.bean)).thenComparing(Creation::order)
+                        .reversed())
+                .toList();
+        all.forEach(Creation::destroy);
+        synchronized (this) {
+            Map<Contextual<?>, Slot> left = new HashMap<>(slots);
+            // A mapping has nothing to close, and a new one might fail with the present values.
+            all.stream().filter(it -> !Creation.isMapping(it.bean)).forEach(it -> left.remove(it.bean));
+            slots = left;
+        }
     }
 
     /** Returns when the bean has a new instance, or has failed to get one. The old one is destroyed as after a change. */

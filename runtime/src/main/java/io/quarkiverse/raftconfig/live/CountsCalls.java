@@ -24,7 +24,7 @@ public @interface CountsCalls {
 
         Counter() {
             Creation creation = ConfigContext.ofApplication().creation();
-            calls = creation == null ? new Calls(() -> null) : creation.calls;
+            calls = creation == null ? new Calls(null) : creation.calls;
             calls.markCounted();
         }
 

@@ -34,14 +34,14 @@ final class Creation {
     private volatile long order;
     /** Set if the application has asked for a new instance. */
     volatile boolean isDiscarded;
-    /** For the first instance of a bean and its successors, the creation that had failed before. */
+    /** While a bean has an instance only because of a tried or temporary value, the creation that had failed before. */
     volatile @Nullable Creation failedBefore;
 
     @SuppressWarnings("unchecked")
     Creation(InjectableBean<?> bean, @Nullable Inputs inputs) {
         this.bean = (InjectableBean<Object>) bean;
         this.inputs = inputs;
-        this.calls = new Calls(() -> ConfigContext.ofApplication().get(bean));
+        this.calls = new Calls(isRestClient(bean) ? () -> ConfigContext.ofApplication().require(this.bean) : null);
         this.dependents = Arc.container().beanManager().createCreationalContext(this.bean);
     }
 
@@ -49,13 +49,23 @@ final class Creation {
     void run(@Nullable SeenState state) {
         try {
             instance = inputs == null || state == null ? bean.create(dependents)
-                    : inputs.record(state, () -> bean.create(dependents));
+                    : inputs.record(state, () -> {
+                        ConfigContext.ofApplication().recordListing(bean);
+                        return bean.create(dependents);
+                    });
         } catch (Throwable e) {
             // Generated code also throws checked exceptions.
             failure = e;
             destroy();
         }
         order = ENDED.incrementAndGet();
+    }
+
+    /** Called when it is the instance for {@code state}. Once its values are there to stay, it outlasts a failure. */
+    void isUsedIn(@Nullable SeenState state) {
+        if (failedBefore != null && (state == null || inputs == null || !inputs.areTemporaryIn(state))) {
+            failedBefore = null;
+        }
     }
 
     /** Null while it runs, and if it has failed. */
@@ -102,6 +112,12 @@ final class Creation {
         } catch (RuntimeException e) {
             RaftConfigLog.LOG.notDestroyed(describe(bean), Stale.reason(e));
         }
+    }
+
+    /** Whether Quarkus has generated the class of the bean. The annotation can't be loaded without that extension. */
+    static boolean isRestClient(InjectableBean<?> bean) {
+        return !isAnnotated(bean) && bean.getQualifiers().stream()
+                .anyMatch(it -> it.annotationType().getName().equals("org.eclipse.microprofile.rest.client.inject.RestClient"));
     }
 
     static boolean isMapping(InjectableBean<?> bean) {

@@ -83,6 +83,10 @@ final class Round {
         return new HashMap<>(resolved);
     }
 
+    boolean isOfFirstInstance() {
+        return first != null;
+    }
+
     Slot slotBefore(Contextual<?> bean) {
         return before.getOrDefault(bean, Slot.EMPTY);
     }
@@ -110,7 +114,7 @@ final class Round {
         if (caller != null) {
             caller.called.put(bean, Optional.ofNullable(slot.used()));
         }
-        Object instance = slot.instance();
+        Object instance = slot.handOut();
         if (instance == null) {
             throw slot.missing();
         }
@@ -139,6 +143,7 @@ final class Round {
         if (first != null) {
             return used != null ? last : create(bean, last, failed != null && !isOutdated(failed.creation()));
         } else if (used != null && !isOutdated(used)) {
+            used.isUsedIn(state);
             // The values may have changed back after a failure.
             return failed == null ? last : new Slot(used, null);
         }
@@ -190,6 +195,7 @@ final class Round {
         } else if (last.failed() != null && !isRetry && !Creation.isAnnotated(creation.bean)) {
             creation.failedBefore = last.failed().creation();
         }
+        creation.isUsedIn(state);
         created.add(creation);
         return new Slot(creation, null);
     }

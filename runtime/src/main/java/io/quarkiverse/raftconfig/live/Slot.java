@@ -32,6 +32,15 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
         return used == null ? null : used.instance();
     }
 
+    /** The instance, for a call on this thread. */
+    @Nullable
+    Object handOut() {
+        if (used != null) {
+            used.calls.handOut();
+        }
+        return instance();
+    }
+
     /** @param isRetry whether the same values have failed before */
     Slot withFailure(Creation failure, String reason, boolean isRetry) {
         Failed before = isRetry ? failed : null;
@@ -50,7 +59,7 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
     /** What a call of a bean without an instance throws: the same as with another scope. */
     RuntimeException missing() {
         Throwable failure = failed == null ? null : failed.creation.failure();
-        return failure instanceof RuntimeException its ? its
+        return failure instanceof RuntimeException unchecked ? unchecked
                 : new CreationException("A @ConfigScoped bean has no instance: "
                         + (failed == null ? "the application has stopped" : failed.stale), failure);
     }

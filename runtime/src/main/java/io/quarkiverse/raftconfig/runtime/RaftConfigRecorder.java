@@ -10,6 +10,7 @@ import jakarta.validation.Validator;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
+import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
 import io.quarkus.arc.Arc;
@@ -35,6 +36,11 @@ public class RaftConfigRecorder {
      */
     public void stopWithTheApplication(ShutdownContext shutdown) {
         shutdown.addLastShutdownTask(RaftConfigHolder::stop);
+    }
+
+    /** Recorded at static init. See {@link ConfigContext#listNames}. */
+    public void beansListNames(Set<String> identifiers) {
+        ConfigContext.ofApplication().listNames(identifiers);
     }
 
     /** Recorded at static init, for a packaged application. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.state.ApplicationState;
 import io.quarkiverse.raftconfig.state.SeenState;
 
@@ -55,6 +56,15 @@ public final class Inputs {
         return values.entrySet().stream()
                 .anyMatch(it -> !Objects.equals(it.getValue().orElse(null), source.valueIn(state, it.getKey())))
                 || haveOtherElementsIn(state);
+    }
+
+    /** Whether the work has read a value that is only tried in {@code state}, or that has a planned end. */
+    public boolean areTemporaryIn(SeenState state) {
+        return values.keySet().stream().anyMatch(name -> {
+            PlannedChange planned = state.committed().planOf(name);
+            return !Objects.equals(state.find(name), state.committed().find(name))
+                    || (planned != null && planned.kind() == PlannedChange.Kind.END);
+        });
     }
 
     /** Whether a list, a map or a mapping that the work has read has other names in {@code state}. */

@@ -165,6 +165,7 @@ public final class RaftConfigSource implements ConfigSource {
 
     @Override
     public Set<String> getPropertyNames() {
+        lists("");
         Reading reading = READING.get();
         return names(reading != null ? reading.state() : state.get());
     }

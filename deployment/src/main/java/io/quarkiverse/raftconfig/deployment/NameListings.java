@@ -1,0 +1,140 @@
+package io.quarkiverse.raftconfig.deployment;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.jboss.jandex.AnnotationTarget;
+import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.DotName;
+import org.jboss.jandex.IndexView;
+import org.jboss.jandex.MethodInfo;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+import io.quarkus.arc.processor.BeanInfo;
+import io.quarkus.arc.processor.BuiltinScope;
+import io.quarkus.arc.processor.DotNames;
+import io.quarkus.deployment.util.IoUtil;
+
+/**
+ * Finds out whether the creation of a bean lists the names of the configuration. SmallRye Config answers that from a cache, so
+ * no config source or interceptor sees it at run time. This follows the calls of the creation through the application's classes.
+ */
+final class NameListings {
+    private static final Set<String> CONFIGS = Set.of("org/eclipse/microprofile/config/Config", "io/smallrye/config/Config",
+            "io/smallrye/config/SmallRyeConfig");
+    private static final Set<String> LISTINGS = Set.of("getPropertyNames", "getMapKeys", "getMapIndexedKeys",
+            "getIndexedProperties", "getIndexedPropertiesIndexes");
+
+    private final IndexView index;
+    /** By the internal name of a class, what each of its methods calls. */
+    private final Map<String, Map<Method, List<Method>>> calls = new HashMap<>();
+
+    private record Method(String owner, String name, String descriptor) {
+        static Method of(MethodInfo method) {
+            return new Method(method.declaringClass().name().toString('/'), method.name(), method.descriptor());
+        }
+    }
+
+    NameListings(IndexView index) {
+        this.index = index;
+    }
+
+    boolean areMadeBy(BeanInfo bean) {
+        Deque<Method> open = new ArrayDeque<>(creation(bean).map(Method::of).toList());
+        Set<Method> seen = new HashSet<>(open);
+        while (!open.isEmpty()) {
+            Method method = open.pop();
+            if (CONFIGS.contains(method.owner) && LISTINGS.contains(method.name)) {
+                return true;
+            }
+            calledBy(method).filter(seen::add).forEach(open::add);
+        }
+        return false;
+    }
+
+    /** The methods that ArC calls to create the bean, and its {@code @Dependent} beans. */
+    private Stream<MethodInfo> creation(BeanInfo bean) {
+        AnnotationTarget target = bean.getTarget().orElse(null);
+        Stream<MethodInfo> own = target instanceof ClassInfo type
+                ? JandexTypes.withSuperclasses(type, index).flatMap(it -> it.methods().stream())
+                        .filter(it -> it.isConstructor() || it.hasDeclaredAnnotation(DotNames.POST_CONSTRUCT)
+                                || it.hasDeclaredAnnotation(DotNames.INJECT))
+                : target instanceof MethodInfo producer ? Stream.of(producer) : Stream.empty();
+        Stream<BeanInfo> others = Stream.concat(Stream.ofNullable(bean.getDeclaringBean()),
+                bean.getAllInjectionPoints().stream().filter(it -> !it.isDelegate())
+                        .flatMap(it -> Stream.ofNullable(it.getResolvedBean())));
+        return Stream.concat(own, others.filter(it -> BuiltinScope.DEPENDENT.is(it.getScope())).flatMap(this::creation));
+    }
+
+    /** A class may have inherited the method, and any class may implement one that is abstract. */
+    private Stream<Method> calledBy(Method method) {
+        ClassInfo type = index.getClassByName(DotName.createSimple(method.owner.replace('/', '.')));
+        if (type == null || BeanClasses.isLibrary(type)) {
+            return Stream.empty();
+        }
+        List<Method> called = calls.computeIfAbsent(method.owner, NameListings::read).get(method);
+        Stream<DotName> owners = called == null
+                ? Stream.concat(Stream.ofNullable(type.superName()), type.interfaceNames().stream())
+                : !called.isEmpty() || method.name.equals("<init>") ? Stream.empty()
+                        : (type.isInterface() ? index.getAllKnownImplementations(type.name())
+                                : index.getAllKnownSubclasses(type.name())).stream().map(ClassInfo::name);
+        return Stream.concat(Stream.ofNullable(called).flatMap(List::stream),
+                owners.map(it -> new Method(it.toString('/'), method.name, method.descriptor)));
+    }
+
+    private static Map<Method, List<Method>> read(String owner) {
+        byte[] bytes;
+        try {
+            bytes = IoUtil.readClassAsBytes(Thread.currentThread().getContextClassLoader(), owner.replace('/', '.'));
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading the class " + owner, e);
+        }
+        Map<Method, List<Method>> methods = new HashMap<>();
+        if (bytes != null) {
+            new ClassReader(bytes).accept(new ClassVisitor(Opcodes.ASM9) {
+                @Override
+                public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] throwing) {
+                    return new Collector(methods.computeIfAbsent(new Method(owner, name, descriptor), it -> new ArrayList<>()));
+                }
+            }, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        }
+        return methods;
+    }
+
+    /** Collects what one method calls. Its lambdas and method references count as called. */
+    private static final class Collector extends MethodVisitor {
+        private final List<Method> called;
+
+        Collector(List<Method> called) {
+            super(Opcodes.ASM9);
+            this.called = called;
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            called.add(new Method(owner, name, descriptor));
+        }
+
+        @Override
+        public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+            for (Object argument : arguments) {
+                if (argument instanceof Handle target) {
+                    called.add(new Method(target.getOwner(), target.getName(), target.getDesc()));
+                }
+            }
+        }
+    }
+}
