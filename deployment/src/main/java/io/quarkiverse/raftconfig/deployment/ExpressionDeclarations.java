@@ -37,7 +37,7 @@ final class ExpressionDeclarations {
     /** Its annotations may have {@code {name}} instead. */
     private static final String SCHEDULER = "io.quarkus.scheduler.";
     /** The attributes of {@code @Scheduled} that can follow changes. */
-    private static final Set<String> SCHEDULES = Set.of("cron", "every");
+    private static final Set<String> SCHEDULES = Set.of("cron", "every", "timeZone", "overdueGracePeriod");
 
     /** A call of the REST client fails if their value is empty, unless they have {@code required = false}. */
     private static final Set<String> READ_AT_EACH_CALL = Set.of(
@@ -87,13 +87,19 @@ final class ExpressionDeclarations {
         List<Declaration> declarations = new ArrayList<>();
         for (AnnotationValue attribute : annotation.values()) {
             boolean follows = live || (jobsFollow && braces && SCHEDULES.contains(attribute.name()));
-            if (!attribute.name().equals(MESSAGE)) {
+            if (!attribute.name().equals(MESSAGE) && !(braces && isIgnored(attribute, annotation))) {
                 texts(attribute).flatMap(text -> names(braces && isInBraces(text) ? "$" + text.strip() : text).stream())
                         .forEach(name -> declarations.add(new Declaration(name, TEXT, optional, follows, type.name().toString(),
                                 member, false, null, List.of())));
             }
         }
         return declarations;
+    }
+
+    /** Quarkus ignores {@code every} beside {@code cron}, and {@code timeZone} without it. */
+    private static boolean isIgnored(AnnotationValue attribute, AnnotationInstance schedule) {
+        AnnotationValue cron = schedule.value("cron");
+        return attribute.name().equals(cron != null && !cron.asString().isEmpty() ? "every" : "timeZone");
     }
 
     /**

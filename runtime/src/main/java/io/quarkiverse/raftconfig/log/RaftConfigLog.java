@@ -451,10 +451,7 @@ public interface RaftConfigLog extends BasicLogger {
             + "resources open.")
     void notDestroyed(String what, String reason);
 
-    @LogMessage(level = Logger.Level.ERROR)
-    @Message(id = 5309, value = "The job %s could not be scheduled with its new times: %s. It may not run until its schedule "
-            + "changes again, or this instance restarts.")
-    void notScheduled(String identity, String exception);
+    // 5309 was used by an earlier version.
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5302, value = "An observer in %s threw an exception for %s: %s. The other observers were called, and "

@@ -3,199 +3,172 @@ package io.quarkiverse.raftconfig.platform;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
-import io.quarkus.scheduler.Scheduled.SkipPredicate;
-import io.quarkus.scheduler.ScheduledExecution;
-import io.quarkus.scheduler.Scheduler;
+import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Trigger;
-import io.smallrye.mutiny.Uni;
+import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
+import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
 
 /**
- * One job whose schedule can change. It replaces the job under the same identity, through the API of the scheduler. A pause,
- * the runs in progress and the rhythm outlast that. Thread-safe.
+ * One declared job whose schedule can change. Until it does, the job is as Quarkus has created it. Then it gets another trigger,
+ * and keeps its pause, its runs in progress and its rhythm. That happens on the scheduler's thread, so no run is lost or
+ * repeated. Thread-safe.
  */
 final class LiveJob {
 
     /** The scheduler looks for due jobs once a second, and ignores smaller units. */
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /** At most one of them; none if the job is off. */
-    record Times(@Nullable String cron, @Nullable Duration every) {
-        static final Times OFF = new Times(null, null);
+    /** The attributes that follow, without expressions. A job that is off has neither {@code cron} nor {@code every}. */
+    record Times(String cron, @Nullable Duration every, String timeZone, String overdueGracePeriod) {
+        static final Times OFF = new Times("", null, "", "");
+
+        private @Nullable Duration interval() {
+            return every == null || every.compareTo(TICK) > 0 ? every : TICK;
+        }
     }
 
-    /** The other attributes of the annotation, with the values of the start. */
-    record Fixed(String identity, Duration delay, String timeZone, String overdueGracePeriod, String executionMaxDelay,
-            ConcurrentExecution concurrency, @Nullable SkipPredicate skip) {
-    }
-
-    record Task(Method method, boolean blocks, boolean onVirtualThread) {
-    }
-
-    interface Method {
-        CompletionStage<Void> invoke(ScheduledExecution execution) throws Exception;
-    }
-
-    private final Scheduler scheduler;
-    private final ScheduledExecutorService timer;
-    private final Fixed fixed;
-    private final Task task;
-    private final Function<String, Handover.Runs> runsOfCron;
+    private final SchedulerInsides scheduler;
+    private final String identity;
+    private final String method;
+    private final Scheduled schedule;
+    private final Supplier<ScheduledInvoker> newInvoker;
     private final Instant notBefore;
-    private final AtomicInteger running = new AtomicInteger();
     private final Rhythm rhythm;
-    private Times wanted = Times.OFF;
-    /** Null before the first {@link #use}. */
-    private @Nullable Times used;
-    private Handover handover = new Handover(Instant.now(), Handover.Runs.NONE);
+    private boolean hasBegun;
+    /** Null while the job is off. */
+    private volatile @Nullable Trigger trigger;
+    private @Nullable ScheduledInvoker invoker;
     private boolean isPaused;
-    private boolean isRetryPlanned;
-    private boolean isStopped;
-    /** Runs that start at or before this time are skipped. {@code MAX} while a new trigger waits for its pause. */
-    private volatile Instant skipsUntil = Instant.MIN;
+    private @Nullable Instant previousRun;
+    /** The previous fire time that the trigger was given. While it reports that, it has not started a run. */
+    private @Nullable Instant given;
 
-    LiveJob(Scheduler scheduler, ScheduledExecutorService timer, Fixed fixed, Task task,
-            Function<String, Handover.Runs> runsOfCron) {
+    /** @param newInvoker for a job that was off at the start, because Quarkus has created nothing for it */
+    LiveJob(SchedulerInsides scheduler, String identity, String method, Scheduled schedule,
+            Supplier<ScheduledInvoker> newInvoker) {
         this.scheduler = scheduler;
-        this.timer = timer;
-        this.fixed = fixed;
-        this.task = task;
-        this.runsOfCron = runsOfCron;
-        this.notBefore = thisSecond().plus(fixed.delay);
+        this.identity = identity;
+        this.method = method;
+        this.schedule = schedule;
+        this.newInvoker = newInvoker;
+        this.notBefore = thisSecond().plusMillis(schedule.delay() > 0 ? schedule.delayUnit().toMillis(schedule.delay())
+                : schedule.delayed().isEmpty() ? 0 : SchedulerUtils.parseDelayedAsMillis(schedule));
         this.rhythm = new Rhythm(notBefore);
-    }
-
-    /** Never blocks. If a run is due, the scheduler starts that first, so the change may take a moment longer. */
-    synchronized void use(Times times) {
-        wanted = times;
-        handover = new Handover(Instant.now(), times.cron == null ? Handover.Runs.NONE : runsOfCron.apply(times.cron));
-        if (!isRetryPlanned) {
-            replace();
+        Trigger declared = scheduler.api().getScheduledJob(identity);
+        if (declared != null && method.equals(declared.getMethodDescription())) {
+            this.trigger = declared;
+            this.invoker = scheduler.invoker(identity);
         }
     }
 
-    /** Gives up a replacement that still waits, because the scheduler is about to be destroyed. */
-    synchronized void stop() {
-        isStopped = true;
-    }
-
-    private void replace() {
-        if (isStopped || wanted.equals(used)) {
-            return;
-        }
-        Trigger old = scheduler.getScheduledJob(fixed.identity);
-        if (old != null && used != null) {
-            isPaused = scheduler.isPaused(fixed.identity);
-            if (!isPaused && scheduler.isRunning() && handover.mustWait(nextRun(old), Instant.now())) {
-                var unused = timer.schedule(this::retry, Handover.RETRY.toMillis(), TimeUnit.MILLISECONDS);
-                isRetryPlanned = true;
-                return;
-            }
-            scheduler.unscheduleJob(fixed.identity);
-            used = Times.OFF;
-            rhythm.ran(old.getPreviousFireTime());
-        }
-        schedule(wanted);
-        used = wanted;
-    }
-
-    private synchronized void retry() {
-        isRetryPlanned = false;
-        try {
-            replace();
-        } catch (RuntimeException e) {
-            RaftConfigLog.LOG.notScheduled(fixed.identity, e.getClass().getName());
+    /** Waits a moment for the scheduler's thread, which only hands runs to other threads. */
+    void use(Times times) {
+        Trigger wanted = newTrigger(times);
+        // A value can change between the starts of the scheduler and of this job. The text of a trigger has its schedule.
+        if (!begin(times) || !String.valueOf(wanted).equals(String.valueOf(trigger))) {
+            CompletableFuture.runAsync(() -> change(times, wanted), scheduler.thread())
+                    .completeOnTimeout(null, TICK.toMillis(), TimeUnit.MILLISECONDS).join();
         }
     }
 
-    private @Nullable Instant nextRun(Trigger trigger) {
-        Instant previous = trigger.getPreviousFireTime();
+    /** True for the first call. */
+    private synchronized boolean begin(Times times) {
+        if (hasBegun) {
+            return false;
+        }
+        hasBegun = true;
+        rhythm.change(times.interval(), thisSecond());
+        return true;
+    }
+
+    private @Nullable Trigger newTrigger(Times times) {
+        if (times.equals(Times.OFF)) {
+            return null;
+        }
+        Duration delay = Duration.between(thisSecond(), notBefore);
+        return scheduler.newTrigger(identity, method, schedule,
+                Map.of("cron", times.cron, "every", Objects.toString(times.every, ""), "timeZone", times.timeZone,
+                        "overdueGracePeriod", times.overdueGracePeriod, "delay", 0L,
+                        "delayed", delay.isNegative() ? "" : delay.toString()));
+    }
+
+    private void change(Times times, @Nullable Trigger wanted) {
+        Instant now = Instant.now();
+        Trigger old = trigger;
+        if (old == null && wanted != null && scheduler.api().getScheduledJob(identity) != null) {
+            throw new IllegalStateException("The application has scheduled another job with this identity");
+        }
         // Before its first run, the trigger of an interval reports the time of its second run.
-        return previous == null ? rhythm.next() : Handover.nextRun(previous, trigger.getNextFireTime());
+        if (old != null && (old.getPreviousFireTime() == null || isDue(old, now))) {
+            scheduler.startDueRuns();
+        }
+        replace(times, wanted, now);
     }
 
-    private void schedule(Times times) {
-        Instant now = thisSecond();
-        Duration every = times.every;
-        String cron = times.cron;
-        rhythm.change(every == null || every.compareTo(TICK) > 0 ? every : TICK, now);
-        if (every == null && cron == null) {
+    private synchronized void replace(Times times, @Nullable Trigger wanted, Instant now) {
+        Trigger old = trigger;
+        if (old != null) {
+            isPaused = scheduler.api().isPaused(identity);
+            if (!Objects.equals(old.getPreviousFireTime(), given)) {
+                previousRun = old.getPreviousFireTime();
+                rhythm.ran(previousRun);
+            }
+        }
+        rhythm.change(times.interval(), now.truncatedTo(ChronoUnit.SECONDS));
+        if (wanted != null) {
+            if (!notBefore.isAfter(now)) {
+                continueRuns(wanted, times.interval(), now);
+            }
+            given = wanted.getPreviousFireTime();
+            invoker = invoker == null ? newInvoker.get() : invoker;
+            scheduler.setPaused(wanted, isPaused);
+            scheduler.put(wanted, invoker);
+        } else if (old != null) {
+            scheduler.remove(identity);
+        }
+        trigger = wanted;
+    }
+
+    /** A trigger computes its next run from its previous one. So it gets the real one, unless it would run at once then. */
+    private void continueRuns(Trigger wanted, @Nullable Duration interval, Instant now) {
+        if (interval != null) {
+            scheduler.setPreviousFireTime(wanted, Objects.requireNonNull(rhythm.next()).minus(interval));
             return;
         }
-        Scheduler.JobDefinition<?> job = scheduler.newJob(fixed.identity).setTimeZone(fixed.timeZone)
-                .setOverdueGracePeriod(fixed.overdueGracePeriod).setExecutionMaxDelay(fixed.executionMaxDelay)
-                .setConcurrentExecution(fixed.concurrency);
-        if (every != null) {
-            job.setInterval(every.toString());
-        } else {
-            job.setCron(cron);
-        }
-        Instant next = rhythm.next();
-        Duration delay = Duration.between(now, next == null ? notBefore : next);
-        job.setDelayed((delay.isNegative() ? Duration.ZERO : delay).toString());
-        SkipPredicate skip = isPaused || (used != null && skipsConcurrentRuns()) ? new Skip() : fixed.skip;
-        if (skip != null) {
-            job.setSkipPredicate(skip);
-        }
-        if (task.blocks) {
-            job.setTask(it -> invoke(it).toCompletableFuture().join(), task.onVirtualThread);
-        } else {
-            job.setAsyncTask(it -> Uni.createFrom().completionStage(() -> invoke(it)));
-        }
-        if (isPaused) {
-            scheduleAndPause(job);
-        } else {
-            job.schedule();
+        Instant previous = Objects.requireNonNullElse(previousRun, now);
+        scheduler.setPreviousFireTime(wanted, previous);
+        if (previous.isBefore(now) && isDue(wanted, now)) {
+            scheduler.setPreviousFireTime(wanted, now);
         }
     }
 
-    /** The scheduler can't create a paused job, so {@link Skip} rejects a run that starts before the pause. */
-    private void scheduleAndPause(Scheduler.JobDefinition<?> job) {
-        skipsUntil = Instant.MAX;
-        try {
-            job.schedule();
-            scheduler.pause(fixed.identity);
-        } finally {
-            skipsUntil = Instant.now();
-        }
+    /** After a run at 51.9, a cron trigger announces that of second 52 for 52.9. */
+    private static boolean isDue(Trigger trigger, Instant now) {
+        Instant next = trigger.getNextFireTime();
+        return next != null && !next.truncatedTo(ChronoUnit.SECONDS).isAfter(now);
     }
 
-    private boolean skipsConcurrentRuns() {
-        return fixed.concurrency == ConcurrentExecution.SKIP;
-    }
-
-    private CompletionStage<Void> invoke(ScheduledExecution execution) {
-        running.incrementAndGet();
-        CompletionStage<Void> result;
-        try {
-            result = task.method.invoke(execution);
-        } catch (Exception e) {
-            result = CompletableFuture.failedStage(e);
+    /** The application has paused or resumed {@code reached}. At the moment of a change, that can be the replaced trigger. */
+    @SuppressWarnings("ReferenceEquality")
+    synchronized void pauseChanged(Trigger reached, boolean paused) {
+        Trigger present = trigger;
+        if (reached != present && identity.equals(reached.getId()) && method.equals(reached.getMethodDescription())) {
+            isPaused = paused;
+            if (present != null) {
+                scheduler.setPaused(present, paused);
+            }
         }
-        return result.whenComplete((nothing, failure) -> running.decrementAndGet());
     }
 
     private static Instant thisSecond() {
         return Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    }
-
-    /** Adds what the scheduler forgets at a replacement: the pause, and the runs that an earlier schedule has started. */
-    private final class Skip implements SkipPredicate {
-        @Override
-        public boolean test(ScheduledExecution execution) {
-            SkipPredicate own = fixed.skip;
-            return !execution.getFireTime().isAfter(skipsUntil) || (own != null && own.test(execution))
-                    || (skipsConcurrentRuns() && running.get() > 0);
-        }
     }
 }

@@ -2,184 +2,170 @@ package io.quarkiverse.raftconfig.platform;
 
 import java.time.Duration;
 import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-import jakarta.annotation.Priority;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.inject.Alternative;
-import jakarta.enterprise.inject.spi.Bean;
-import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.Any;
 
-import org.jspecify.annotations.Nullable;
-
-import com.cronutils.model.CronType;
 import com.cronutils.model.time.ExecutionTime;
 
 import io.quarkiverse.raftconfig.live.LiveExtension;
 import io.quarkiverse.raftconfig.live.LiveSetting;
 import io.quarkus.arc.Arc;
 import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.ScheduledJobPaused;
+import io.quarkus.scheduler.ScheduledJobResumed;
 import io.quarkus.scheduler.Scheduler;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 import io.quarkus.scheduler.common.runtime.ScheduledMethod;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
+import io.smallrye.mutiny.Uni;
 
-/**
- * The scheduler can't change a job that an annotation declares. So this hides the methods from it
- * whose {@code cron} or {@code every} refers to a property, and makes a {@link LiveJob} of each of their schedules.
- */
+/** Makes a {@link LiveJob} of each {@code @Scheduled} whose times refer to a property. */
 public class LiveJobs implements LiveExtension {
 
+    private static final String CENTURY = "36500d";
+
     private final SchedulerContext declared;
-    private final ScheduledExecutorService timer;
     private final List<LiveJob> jobs = new CopyOnWriteArrayList<>();
 
-    LiveJobs(BeanManager beans, ScheduledExecutorService timer) {
-        // An injection point would get the alternative.
-        Bean<?> ofScheduler = beans.getBeans(SchedulerContext.class).stream().filter(it -> !it.isAlternative()).findFirst()
-                .orElseThrow();
-        this.declared = (SchedulerContext) beans.getReference(ofScheduler, SchedulerContext.class,
-                beans.createCreationalContext(ofScheduler));
-        this.timer = timer;
+    LiveJobs(SchedulerContext declared) {
+        this.declared = declared;
     }
 
-    /** Schedules the jobs too. As without this class, a wrong schedule makes the start fail. */
     @Override
     public List<LiveSetting<?>> start() {
-        List<ScheduledMethod> methods = declared.getScheduledMethods().stream().filter(this::follows).toList();
-        // Not injected: the scheduler needs this bean to be created.
-        Scheduler scheduler = Arc.container().instance(Scheduler.class).get();
-        if (methods.isEmpty() || !scheduler.isStarted()) {
-            return List.of();
-        }
+        return Arc.container().select(Scheduler.class, Any.Literal.INSTANCE).stream()
+                .flatMap(it -> SchedulerInsides.of(it).stream())
+                .flatMap(scheduler -> declared.getScheduledMethods().stream().flatMap(it -> settings(scheduler, it).stream()))
+                .toList();
+    }
+
+    void paused(@Observes ScheduledJobPaused event) {
+        jobs.forEach(it -> it.pauseChanged(event.getTrigger(), true));
+    }
+
+    void resumed(@Observes ScheduledJobResumed event) {
+        jobs.forEach(it -> it.pauseChanged(event.getTrigger(), false));
+    }
+
+    private List<LiveSetting<?>> settings(SchedulerInsides scheduler, ScheduledMethod method) {
         List<LiveSetting<?>> settings = new ArrayList<>();
-        for (ScheduledMethod method : methods) {
-            int number = 0;
-            for (Scheduled schedule : method.getSchedules()) {
-                LiveJob.Fixed fixed = fixed(++number + "_" + method.getMethodDescription(), schedule);
-                LiveJob job = new LiveJob(scheduler, timer, fixed, task(method), cron -> runs(cron, fixed.timeZone()));
-                LiveJob.Times first = times(schedule, null);
-                job.use(first);
+        List<Scheduled> schedules = method.getSchedules().stream()
+                .filter(it -> declared.matchesImplementation(it, Scheduled.SIMPLE)).toList();
+        for (int i = 0; i < schedules.size(); i++) {
+            Scheduled schedule = schedules.get(i);
+            if (Stream.of(schedule.cron(), schedule.every(), schedule.timeZone(), schedule.overdueGracePeriod())
+                    .anyMatch(SchedulerUtils::isConfigValue)) {
+                String own = SchedulerUtils.lookUpPropertyValue(schedule.identity());
+                String identity = own.isEmpty() ? (i + 1) + "_" + method.getMethodDescription() : own;
+                String maxDelay = valueIfAny(schedule.executionMaxDelay());
+                LiveJob job = new LiveJob(scheduler, identity, method.getMethodDescription(), schedule,
+                        () -> newInvoker(scheduler, method, schedule, maxDelay));
                 jobs.add(job);
-                settings.add(new LiveSetting<>("the job " + fixed.identity(), () -> times(schedule, first), job::use));
+                String firstCron = valueIfAny(schedule.cron());
+                settings.add(new LiveSetting<>("the job " + identity, () -> times(schedule, firstCron), job::use));
             }
         }
         return settings;
     }
 
-    void stop(@Observes @BeforeDestroyed(ApplicationScoped.class) Object event) {
-        jobs.forEach(LiveJob::stop);
-    }
-
-    /** A method is hidden as a whole, so that its jobs have the same numbers in their identities. */
-    private boolean follows(ScheduledMethod method) {
-        return method.getSchedules().stream().allMatch(it -> declared.matchesImplementation(it, Scheduled.SIMPLE))
-                && method.getSchedules().stream()
-                        .anyMatch(it -> SchedulerUtils.isConfigValue(it.cron().isEmpty() ? it.every() : it.cron()));
-    }
-
-    /**
-     * @param first the schedule of the start; null during the start. It is only parsed, as it is without this class
-     */
-    private LiveJob.Times times(Scheduled schedule, LiveJob.@Nullable Times first) {
+    /** A job that is off needs no value yet. Its expression then stays. */
+    private static String valueIfAny(String attribute) {
         try {
-            if (schedule.cron().isEmpty()) {
-                OptionalLong every = SchedulerUtils.parseEveryAsMillis(schedule);
-                return every.isEmpty() ? LiveJob.Times.OFF : new LiveJob.Times(null, Duration.ofMillis(every.getAsLong()));
-            }
-            String cron = SchedulerUtils.lookUpPropertyValue(schedule.cron());
-            ExecutionTime times = SchedulerStart.parseCron(cron, declared);
-            if (times == null) {
+            return SchedulerUtils.lookUpPropertyValue(attribute);
+        } catch (NoSuchElementException e) {
+            return attribute;
+        }
+    }
+
+    /** As Quarkus does, this reads no other attribute of a job that is off. */
+    private LiveJob.Times times(Scheduled schedule, String firstCron) {
+        String cron = "";
+        Duration every = null;
+        ZoneId zone = null;
+        if (schedule.cron().isEmpty()) {
+            OptionalLong millis = read("every", schedule.every(), SchedulerStart.DURATION + ", or off",
+                    () -> SchedulerUtils.parseEveryAsMillis(schedule));
+            if (millis.isEmpty()) {
                 return LiveJob.Times.OFF;
-            } else if (first != null && !cron.equals(first.cron())) {
-                SchedulerStart.evaluate(times);
             }
-            return new LiveJob.Times(cron, null);
+            every = Duration.ofMillis(millis.getAsLong());
+        } else {
+            cron = read("cron", schedule.cron(),
+                    "an expression in the syntax " + declared.getCronType() + " " + SchedulerStart.IN_EVERY_MONTH + ", or off",
+                    () -> checkedCron(schedule, firstCron));
+            if (SchedulerUtils.isOff(cron)) {
+                return LiveJob.Times.OFF;
+            }
+            zone = read("timeZone", schedule.timeZone(), SchedulerStart.ZONE,
+                    () -> Optional.ofNullable(SchedulerUtils.parseCronTimeZone(schedule))).orElse(null);
+        }
+        String gracePeriod = read("overdueGracePeriod", schedule.overdueGracePeriod(), SchedulerStart.DURATION, () -> {
+            SchedulerUtils.parseOverdueGracePeriod(schedule, Duration.ZERO);
+            return SchedulerUtils.lookUpPropertyValue(schedule.overdueGracePeriod());
+        });
+        return new LiveJob.Times(cron, every, zone == null ? Scheduled.DEFAULT_TIMEZONE : zone.getId(), gracePeriod);
+    }
+
+    /** @param first the expression of the start, which Quarkus has accepted */
+    private String checkedCron(Scheduled schedule, String first) {
+        String cron = SchedulerUtils.lookUpPropertyValue(schedule.cron());
+        ExecutionTime times = SchedulerStart.parseCron(cron, declared);
+        if (times != null && !cron.equals(first)) {
+            SchedulerStart.evaluateUnlessDeployed(schedule, cron, times);
+        }
+        return cron;
+    }
+
+    private static <T> T read(String attribute, String text, String expected, Supplier<T> reader) {
+        try {
+            return reader.get();
         } catch (RuntimeException e) {
             // Its message may contain the value.
-            throw new IllegalArgumentException("@Scheduled with " + (schedule.cron().isEmpty()
-                    ? "every = \"" + schedule.every() + "\" needs a duration such as 10s"
-                    : "cron = \"" + schedule.cron() + "\" needs an expression in the syntax " + declared.getCronType() + " "
-                            + SchedulerStart.IN_EVERY_MONTH)
-                    + ", or off");
+            throw new IllegalArgumentException("@Scheduled with " + attribute + " = \"" + text + "\" needs " + expected);
         }
     }
 
-    private Handover.Runs runs(String cron, String timeZone) {
-        ExecutionTime times = Objects.requireNonNull(SchedulerStart.parseCron(cron, declared));
-        ZoneId zone = timeZone.equals(Scheduled.DEFAULT_TIMEZONE) ? ZoneId.systemDefault() : ZoneId.of(timeZone);
-        return time -> times.nextExecution(time.atZone(zone)).map(ZonedDateTime::toInstant).orElse(null);
+    /** The scheduler only builds an invoker for a job. So this schedules one that never runs, and removes it at once. */
+    private ScheduledInvoker newInvoker(SchedulerInsides scheduler, ScheduledMethod method, Scheduled schedule,
+            String maxDelay) {
+        String identity = LiveJobs.class.getName();
+        Scheduler.JobDefinition<?> job = scheduler.api().newJob(identity).setInterval(CENTURY).setDelayed(CENTURY)
+                .setExecutionMaxDelay(maxDelay).setConcurrentExecution(schedule.concurrentExecution());
+        if (schedule.skipExecutionIf() != Scheduled.Never.class) {
+            job.setSkipPredicate(SchedulerUtils.instantiateBeanOrClass(schedule.skipExecutionIf()));
+        }
+        ScheduledInvoker target = declared.createInvoker(method.getInvokerClassName());
+        if (target.isBlocking()) {
+            job.setTask(it -> invoke(target, it).toCompletableFuture().join(), target.isRunningOnVirtualThread());
+        } else {
+            job.setAsyncTask(it -> Uni.createFrom().completionStage(() -> invoke(target, it)));
+        }
+        job.schedule();
+        try {
+            return scheduler.invoker(identity);
+        } finally {
+            scheduler.remove(identity);
+        }
     }
 
-    private static LiveJob.Fixed fixed(String defaultIdentity, Scheduled schedule) {
-        String identity = SchedulerUtils.lookUpPropertyValue(schedule.identity());
-        long delayMillis = schedule.delay() > 0 ? schedule.delayUnit().toMillis(schedule.delay())
-                : schedule.delayed().isEmpty() ? 0 : SchedulerUtils.parseDelayedAsMillis(schedule);
-        ZoneId zone = schedule.cron().isEmpty() ? null : SchedulerUtils.parseCronTimeZone(schedule);
-        return new LiveJob.Fixed(identity.isEmpty() ? defaultIdentity : identity, Duration.ofMillis(delayMillis),
-                zone == null ? Scheduled.DEFAULT_TIMEZONE : zone.getId(),
-                SchedulerUtils.lookUpPropertyValue(schedule.overdueGracePeriod()),
-                SchedulerUtils.lookUpPropertyValue(schedule.executionMaxDelay()), schedule.concurrentExecution(),
-                schedule.skipExecutionIf() == Scheduled.Never.class ? null
-                        : SchedulerUtils.instantiateBeanOrClass(schedule.skipExecutionIf()));
-    }
-
-    private LiveJob.Task task(ScheduledMethod method) {
-        ScheduledInvoker invoker = declared.createInvoker(method.getInvokerClassName());
-        return new LiveJob.Task(invoker::invoke, invoker.isBlocking(), invoker.isRunningOnVirtualThread());
-    }
-
-    /** What the scheduler gets in place of its own list of methods. */
-    @Alternative
-    @Priority(1)
-    public static class OtherMethods implements SchedulerContext {
-        private final LiveJobs jobs;
-        private final SchedulerContext declared;
-
-        OtherMethods(LiveJobs jobs) {
-            this.jobs = jobs;
-            this.declared = jobs.declared;
-        }
-
-        /** The scheduler creates its jobs from these. */
-        @Override
-        public List<ScheduledMethod> getScheduledMethods(String implementation) {
-            return declared.getScheduledMethods(implementation).stream().filter(it -> !jobs.follows(it)).toList();
-        }
-
-        @Override
-        public boolean forceSchedulerStart() {
-            return declared.forceSchedulerStart() || declared.getScheduledMethods().stream().anyMatch(jobs::follows);
-        }
-
-        /** All, for the checks of writes and for the Dev UI. */
-        @Override
-        public List<ScheduledMethod> getScheduledMethods() {
-            return declared.getScheduledMethods();
-        }
-
-        @Override
-        public CronType getCronType() {
-            return declared.getCronType();
-        }
-
-        @Override
-        public boolean matchesImplementation(Scheduled scheduled, String implementation) {
-            return declared.matchesImplementation(scheduled, implementation);
-        }
-
-        @Override
-        public String autoImplementation() {
-            return declared.autoImplementation();
+    private static CompletionStage<Void> invoke(ScheduledInvoker target, ScheduledExecution execution) {
+        try {
+            return target.invoke(execution);
+        } catch (Exception e) {
+            return CompletableFuture.failedStage(e);
         }
     }
 }

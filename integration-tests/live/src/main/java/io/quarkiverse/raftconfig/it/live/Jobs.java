@@ -5,18 +5,21 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 
+import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.FailedExecution;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.Scheduler;
 import io.quarkus.scheduler.SkippedExecution;
 import io.quarkus.scheduler.SuccessfulExecution;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 
-/** All that follow are off until a test stores a schedule. */
+/** Most that follow are off until a test stores a schedule. */
 @Singleton
 public class Jobs {
     final Queue<ScheduledExecution> runs = new ConcurrentLinkedQueue<>();
@@ -42,8 +45,19 @@ public class Jobs {
     static void tick() {
     }
 
+    /** An early observer of the start pauses the first. The second has no zone yet. */
+    @Scheduled(identity = "paused", every = "${jobs.paused:1s}")
+    @Scheduled(identity = "abroad", cron = "${jobs.abroad:off}", timeZone = "${jobs.abroad-zone}")
+    @Scheduled(identity = "hourly", every = "${jobs.hourly:1h}")
+    void others() {
+    }
+
+    void pauseEarly(@Observes @Priority(10) StartupEvent event, Scheduler scheduler) {
+        scheduler.pause("paused");
+    }
+
     /** The scheduler runs it without this extension. */
-    @Scheduled(identity = "control", cron = "* * * * * ?")
+    @Scheduled(identity = "control", cron = "* * * * * ?", every = "${jobs.ignored:1h}")
     void control() {
     }
 

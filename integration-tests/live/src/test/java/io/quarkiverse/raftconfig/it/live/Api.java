@@ -76,8 +76,8 @@ public final class Api {
     /** What this instance makes of the properties below {@code prefix}. */
     public static JsonNode effective(String prefix) {
         String node = get("status").json().path("nodeId").asText();
-        return get("nodes/" + node + "/effective?prefix=" + URLEncoder.encode(prefix, StandardCharsets.UTF_8)).expect(200)
-                .json();
+        return get("nodes/" + node + "/effective?limit=1000&prefix=" + URLEncoder.encode(prefix, StandardCharsets.UTF_8))
+                .expect(200).json();
     }
 
     public static String pathOf(String name) {

@@ -8,9 +8,11 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 
 import org.junit.jupiter.api.AfterEach;
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.ScheduledJobPaused;
 import io.quarkus.scheduler.Scheduler;
 import io.quarkus.scheduler.SkippedExecution;
 import io.quarkus.scheduler.SuccessfulExecution;
@@ -32,11 +35,13 @@ class JobsTest {
     Jobs jobs;
     @Inject
     Scheduler scheduler;
+    @Inject
+    Event<ScheduledJobPaused> pauses;
 
     @AfterEach
     void removeValues() {
         Api.removeAll("jobs.");
-        await().until(() -> Stream.of("report", "export", "tick").allMatch(it -> scheduler.getScheduledJob(it) == null));
+        await().until(() -> Stream.of("report", "export", "tick", "abroad").allMatch(it -> scheduler.getScheduledJob(it) == null));
     }
 
     @Test
@@ -97,7 +102,6 @@ class JobsTest {
         await().until(() -> runsOf("export") > 1);
     }
 
-    /** With a run in each second, the old trigger might stay for the whole test. With every other second, it is replaced. */
     @ParameterizedTest
     @ValueSource(ints = { 1, 2 })
     void constantChangesNeitherSkipNorRepeatARunOfACronJob(int seconds) {
@@ -120,16 +124,68 @@ class JobsTest {
     }
 
     @Test
-    void theOtherAttributesKeepTheValuesOfTheStart() {
-        assertThat(Api.set("jobs.zone", "UTC")).isEqualTo("restart");
-
+    void theZoneFollowsAndTheDelayCountsFromTheStart() {
         Trigger noon = change("tick", "0 0 12 * * ?");
         Trigger late = change("late", "2s");
-
         assertThat(noon.getNextFireTime().atZone(ZoneId.of("Asia/Kathmandu")).toLocalTime()).isEqualTo(LocalTime.NOON);
+
+        assertThat(Api.set("jobs.zone", "UTC")).isEqualTo("live");
+
+        await().until(() -> scheduler.getScheduledJob("tick").getNextFireTime().atZone(ZoneId.of("UTC")).toLocalTime(),
+                LocalTime.NOON::equals);
         assertThat(late.getNextFireTime()).isAfter(Instant.now().plus(Duration.ofMinutes(30)));
         assertThat(successesOf("late")).isEmpty();
-        assertThat(Api.restartPending()).contains("jobs.zone").doesNotContain("jobs.tick", "jobs.late");
+        assertThat(Api.restartPending()).noneMatch(it -> it.startsWith("jobs."));
+    }
+
+    @Test
+    void aJobThatIsOffNeedsItsZoneOnlyToBeTurnedOn() {
+        assertThat(Api.put("jobs.abroad", "0 0 12 * * ?").expect(422).text()).contains("a time zone");
+
+        Api.set("jobs.abroad-zone", "Asia/Tokyo");
+        Trigger noon = change("abroad", "0 0 12 * * ?");
+
+        assertThat(noon.getNextFireTime().atZone(ZoneId.of("Asia/Tokyo")).toLocalTime()).isEqualTo(LocalTime.NOON);
+        Api.put("jobs.abroad-zone", "Mars/Olympus").expect(422);
+    }
+
+    @Test
+    void anEarlyObserverOfTheStartCanPauseAJob() {
+        assertThat(scheduler.isPaused("paused")).isTrue();
+
+        change("paused", "2s");
+
+        assertThat(scheduler.isPaused("paused")).isTrue();
+    }
+
+    @Test
+    void aPauseThatHasReachedTheReplacedTriggerCounts() {
+        Trigger replaced = change("report", "1h");
+        change("report", "2h");
+
+        pauses.fire(new ScheduledJobPaused(replaced));
+
+        assertThat(scheduler.isPaused("report")).isTrue();
+        scheduler.resume("report");
+    }
+
+    @Test
+    void aTriggerKeepsItsMethodAndItsPreviousRunAndKnowsItsNextOne() {
+        Trigger declared = scheduler.getScheduledJob("hourly");
+        Instant run = await().until(declared::getPreviousFireTime, Objects::nonNull);
+
+        Trigger changed = change("hourly", "2h");
+
+        assertThat(List.of(declared, changed)).extracting(Trigger::getMethodDescription)
+                .containsOnly(Jobs.class.getName() + "#others");
+        assertThat(changed.getPreviousFireTime()).isEqualTo(run);
+        assertThat(changed.getNextFireTime()).isEqualTo(run.plus(Duration.ofHours(2)));
+        assertThat(scheduler.unscheduleJob("hourly")).isNull();
+    }
+
+    @Test
+    void anIntervalBesideACronIsUnused() {
+        assertThat(Api.set("jobs.ignored", "5s")).isEqualTo("unused");
     }
 
     @Test
