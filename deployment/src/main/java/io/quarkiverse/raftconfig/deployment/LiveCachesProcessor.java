@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 import io.quarkiverse.raftconfig.name.Name;
@@ -38,9 +39,14 @@ public final class LiveCachesProcessor {
     }
 
     private static boolean follow(RaftConfigBuildTimeConfig config, Capabilities capabilities) {
-        return config.follows(RaftConfigBuildTimeConfig.Live.CACHES) && capabilities.isPresent(Capability.CACHE)
-                && ConfigProvider.getConfig().getOptionalValue("quarkus.cache.type", String.class).orElse("caffeine")
-                        .equals("caffeine");
+        return config.follows(RaftConfigBuildTimeConfig.Live.CACHES) && capabilities.isPresent(Capability.CACHE);
+    }
+
+    /** The type of a cache is fixed by the build. Its own type wins over that of all caches. */
+    static boolean isCaffeine(String cache, Config config) {
+        return Stream.concat(Name.formsOf(cache).stream().map(it -> it + ".type"), Stream.of("type"))
+                .flatMap(it -> config.getOptionalValue("quarkus.cache." + it, String.class).stream()).findFirst()
+                .orElse("caffeine").equals("caffeine");
     }
 
     /** Caffeine can only change a limit that a cache was created with. So each cache gets all of them. */
@@ -63,7 +69,8 @@ public final class LiveCachesProcessor {
                 .flatMap(use -> index.getIndex().getAnnotations(use.getKey()).stream()
                         .map(it -> it.value(use.getValue()).asString()))
                 // The interceptor of Quarkus has the annotation too, with an empty name.
-                .filter(it -> !it.isEmpty()).distinct().flatMap(LiveCachesProcessor::settings).toList();
+                .filter(it -> !it.isEmpty()).distinct().filter(it -> isCaffeine(it, ConfigProvider.getConfig()))
+                .flatMap(LiveCachesProcessor::settings).toList();
     }
 
     private static Stream<SettingBuildItem> settings(String cache) {

@@ -104,7 +104,7 @@ class ArchitectureTest {
         arrows.put(".live", List.of(ROOT, ours("source"), ours("state"), ours("trial"), SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                 MUTINY, "io.quarkus.arc..", "jakarta.."));
         arrows.put(".platform",
-                List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("live"), MUTINY, "io.quarkus.cache",
+                List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("live"), MUTINY, "io.quarkus.cache..",
                         SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                         "org.eclipse.microprofile.rest.client..", "org.eclipse.microprofile.faulttolerance..", "io.quarkus.arc",
                         "jakarta..", "io.quarkus.scheduler..",

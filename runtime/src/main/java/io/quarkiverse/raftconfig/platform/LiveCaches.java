@@ -3,27 +3,37 @@ package io.quarkiverse.raftconfig.platform;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.live.LiveExtension;
 import io.quarkiverse.raftconfig.live.LiveSetting;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkus.cache.CacheManager;
 import io.quarkus.cache.CaffeineCache;
+import io.quarkus.cache.runtime.CacheConfig;
+import io.quarkus.cache.runtime.caffeine.CaffeineCacheInfo;
+import io.quarkus.cache.runtime.caffeine.CaffeineCacheInfoBuilder;
+import io.smallrye.config.SmallRyeConfig;
 
 /** Gives new limits to the running caches, and checks them. The build has given each cache all limits, as defaults. */
 public class LiveCaches implements LiveExtension, ExtensionStart {
 
     private static final String PREFIX = "quarkus.cache.caffeine.";
     private static final String EXPECTED = "limits that are neither empty nor negative";
+    private static final Duration CENTURY = Duration.ofDays(36_500);
     private static final List<Limit<?>> LIMITS = List.of(
-            new Limit<>("maximum-size", Long.class, it -> it < 0, CaffeineCache::setMaximumSize),
-            new Limit<>("expire-after-write", Duration.class, Duration::isNegative, CaffeineCache::setExpireAfterWrite),
-            new Limit<>("expire-after-access", Duration.class, Duration::isNegative, CaffeineCache::setExpireAfterAccess));
+            new Limit<>("maximum-size", Long.class, Long.MAX_VALUE, it -> it < 0, it -> it.maximumSize,
+                    CaffeineCache::setMaximumSize),
+            expiry("expire-after-write", it -> it.expireAfterWrite, CaffeineCache::setExpireAfterWrite),
+            expiry("expire-after-access", it -> it.expireAfterAccess, CaffeineCache::setExpireAfterAccess));
+    private static final List<String> SETTINGS = LIMITS.stream().map(Limit::name).toList();
 
     private final CacheManager manager;
 
@@ -31,10 +41,12 @@ public class LiveCaches implements LiveExtension, ExtensionStart {
         this.manager = manager;
     }
 
-    private record Limit<T>(String name, Class<T> type, Predicate<T> isNegative, BiConsumer<CaffeineCache, T> setter) {
+    /** @param never a value that no cache reaches */
+    private record Limit<T>(String name, Class<T> type, T never, Predicate<T> isNegative,
+            Function<CaffeineCacheInfo, @Nullable T> getter, BiConsumer<CaffeineCache, T> setter) {
 
         Optional<T> read(String cache) {
-            return MapElement.of(PREFIX, cache).value(name, type).or(this::byDefault).map(this::checked);
+            return MapElement.of(PREFIX, cache).value(name, type).or(this::byDefault);
         }
 
         private Optional<T> byDefault() {
@@ -43,8 +55,11 @@ public class LiveCaches implements LiveExtension, ExtensionStart {
 
         /** An empty default would remove the limit from caches. It is rejected even while no cache uses it. */
         void check(String cache) {
-            checked(byDefault().orElseThrow());
-            read(cache);
+            Optional<T> byDefault = byDefault();
+            read(cache).ifPresent(this::checked);
+            if (!Deployed.is(byDefault, this::byDefault)) {
+                checked(byDefault.orElseThrow());
+            }
         }
 
         private T checked(T value) {
@@ -54,10 +69,25 @@ public class LiveCaches implements LiveExtension, ExtensionStart {
             return value;
         }
 
-        LiveSetting<?> of(CaffeineCache cache) {
+        LiveSetting<?> of(CaffeineCache cache, CaffeineCacheInfo started) {
+            Optional<T> atStart = MapElement.of(PREFIX, cache.getName()).hasTwoForms(SETTINGS) ? read(cache.getName())
+                    : Optional.ofNullable(getter.apply(started));
             return new LiveSetting<Optional<T>>(name + " of " + owner(cache), () -> read(cache.getName()),
-                    limit -> limit.ifPresent(it -> setter.accept(cache, it)));
+                    new WhenChanged<>(atStart, limit -> setter.accept(cache, checked(limit.orElse(never)))));
         }
+    }
+
+    /**
+     * Caffeine hides expired entries, but removes them only later, so a longer expiry would bring them back. Its cleanup does not
+     * help: it stops at the first entry that is still loading.
+     */
+    private static Limit<Duration> expiry(String name, Function<CaffeineCacheInfo, @Nullable Duration> getter,
+            BiConsumer<CaffeineCache, Duration> setter) {
+        return new Limit<>(name, Duration.class, CENTURY, Duration::isNegative, getter, (cache, expiry) -> {
+            Set<Object> valid = cache.keySet();
+            setter.accept(cache, expiry);
+            cache.invalidateIf(key -> !valid.contains(key)).await().indefinitely();
+        });
     }
 
     /** None with {@code quarkus.cache.enabled=false}. */
@@ -72,14 +102,16 @@ public class LiveCaches implements LiveExtension, ExtensionStart {
 
     @Override
     public List<LiveSetting<?>> start() {
-        return caches().flatMap(cache -> LIMITS.stream().<LiveSetting<?>> map(it -> it.of(cache))).toList();
+        CacheConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class).getConfigMapping(CacheConfig.class);
+        return caches().flatMap(cache -> CaffeineCacheInfoBuilder.build(Set.of(cache.getName()), config).stream()
+                .flatMap(started -> LIMITS.stream().<LiveSetting<?>> map(it -> it.of(cache, started)))).toList();
     }
 
     @Override
     public List<Step> steps() {
         return caches().flatMap(cache -> Stream.of(
                 new Step(owner(cache), EXPECTED, () -> LIMITS.forEach(it -> it.check(cache.getName())), name -> false),
-                MapElement.of(PREFIX, cache.getName()).oneForm(owner(cache), LIMITS.stream().map(Limit::name).toList())))
+                MapElement.of(PREFIX, cache.getName()).oneForm(owner(cache), SETTINGS)))
                 .toList();
     }
 }

@@ -37,10 +37,15 @@ record MapElement(List<String> prefixes) {
     ExtensionStart.Step oneForm(String owner, List<String> settings) {
         return new ExtensionStart.Step(owner, "its name in the same form in all of its settings: with quotes, or without",
                 () -> {
-                    if (prefixes.stream().filter(it -> isUsed(it, settings)).count() > 1) {
+                    if (hasTwoForms(settings)) {
                         throw new IllegalStateException(owner + " has settings in two forms");
                     }
                 }, name -> false);
+    }
+
+    /** If so, {@link #value} may return what Quarkus has ignored. */
+    boolean hasTwoForms(List<String> settings) {
+        return prefixes.stream().filter(it -> isUsed(it, settings)).count() > 1;
     }
 
     /** The listed names are cached, so they lack those of a write that is checked. */

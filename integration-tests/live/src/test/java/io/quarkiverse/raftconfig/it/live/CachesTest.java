@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -12,6 +13,7 @@ import jakarta.inject.Inject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkus.cache.Cache;
 import io.quarkus.cache.CacheName;
 import io.quarkus.cache.CaffeineCache;
@@ -24,6 +26,8 @@ class CachesTest {
     Quotes quotes;
     @CacheName("prices")
     Cache prices;
+    @Inject
+    LiveUpdates updates;
 
     @AfterEach
     void removeValues() {
@@ -43,6 +47,25 @@ class CachesTest {
         // Each look comes a tenth of a second after the one before.
         AtomicInteger before = new AtomicInteger();
         await().until(() -> quotes.rate("EUR"), it -> it == before.getAndSet(it));
+    }
+
+    @Test
+    void anExpiredEntryDoesNotComeBackWithALongerExpiry() {
+        // given an expired entry behind one that is still loading, where the cleanup of Caffeine stops
+        CaffeineCache cache = prices.as(CaffeineCache.class);
+        cache.put("loading", new CompletableFuture<>());
+        cache.put("expired", CompletableFuture.completedFuture(1));
+        Api.set("quarkus.cache.caffeine.prices.expire-after-write", "1ms");
+        updates.catchUp().join();
+        await().until(() -> cache.getIfPresent("expired") == null);
+
+        // when the expiry grows
+        Api.set("quarkus.cache.caffeine.prices.expire-after-write", "1h");
+        updates.catchUp().join();
+
+        // then only the other one is there
+        assertThat(cache.keySet()).contains("loading").doesNotContain("expired");
+        cache.invalidateAll().await().indefinitely();
     }
 
     @Test
