@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.context.RequestScoped;
+
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.AnnotationValue;
@@ -13,7 +15,9 @@ import org.jboss.jandex.DotName;
 import org.jboss.jandex.IndexView;
 
 import io.quarkiverse.raftconfig.schema.Declaration;
+import io.quarkiverse.raftconfig.schema.Trait;
 import io.quarkiverse.raftconfig.schema.ValueType;
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 
 /**
  * The settings of REST clients that replicated properties can have: {@code org.acme.Bank/mp-rest/readTimeout}. Quarkus converts
@@ -35,7 +39,9 @@ final class RestClientDeclarations {
     }
 
     /** By the name of each interface with {@code @RegisterRestClient}, and by its {@code configKey}. */
-    static List<Declaration> in(IndexView index) {
+    static List<Declaration> in(IndexView index, ValidationPhaseBuildItem beans) {
+        List<Declaration> live = RestClientNamesProcessor.clients(RequestScoped.class, beans, index)
+                .flatMap(client -> client.addresses().map(it -> addressOfEachRequest(it, client.type()))).toList();
         List<Declaration> declarations = new ArrayList<>();
         for (AnnotationInstance client : index.getAnnotations(REGISTERED)) {
             if (client.target().kind() == AnnotationTarget.Kind.CLASS) {
@@ -47,6 +53,20 @@ final class RestClientDeclarations {
                                         false, null, List.of()))));
             }
         }
+        declarations.removeIf(plain -> live.stream()
+                .anyMatch(it -> it.name().equals(plain.name()) && it.declaredIn().equals(plain.declaredIn())));
+        declarations.addAll(live);
         return declarations;
+    }
+
+    /**
+     * Quarkus builds a {@code @RequestScoped} client for each request. It reads the address again for that, under all of its
+     * names, but no other setting. The names below {@code quarkus.} stay protected: they are declared for what they refer to,
+     * and for an operator who permits them.
+     */
+    private static Declaration addressOfEachRequest(String name, String type) {
+        Declaration address = new Declaration(name, ValueType.of(URI.class), true, true, type, "@RegisterRestClient", false,
+                null, List.of());
+        return name.endsWith("/url") || name.endsWith("/uri") ? address : address.with(Trait.OTHER_NAME);
     }
 }

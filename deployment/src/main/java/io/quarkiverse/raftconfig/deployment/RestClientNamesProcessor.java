@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import java.lang.annotation.Annotation;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
@@ -7,6 +8,7 @@ import java.util.stream.Stream;
 
 import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.IndexView;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.name.Name;
@@ -31,16 +33,19 @@ public final class RestClientNamesProcessor {
         if (!config.follows(RaftConfigBuildTimeConfig.Live.REST_CLIENTS)) {
             return List.of();
         }
-        return beans.getContext().beans().classBeans().withScope(ConfigScoped.class)
-                .withQualifier(LiveRestClientsProcessor.REST_CLIENT).stream()
-                .flatMap(bean -> bean.getImplClazz().interfaceNames().stream()).distinct()
-                .map(index.getIndex()::getClassByName).filter(Objects::nonNull)
-                .filter(it -> it.hasDeclaredAnnotation(RestClientDeclarations.REGISTERED))
-                .flatMap(it -> Client.of(it).settings()).toList();
+        return clients(ConfigScoped.class, beans, index.getIndex()).flatMap(Client::settings).toList();
+    }
+
+    /** The interfaces of the injected clients that have {@code scope}. */
+    static Stream<Client> clients(Class<? extends Annotation> scope, ValidationPhaseBuildItem beans, IndexView index) {
+        return beans.getContext().beans().classBeans().withScope(scope).withQualifier(LiveRestClientsProcessor.REST_CLIENT)
+                .stream().flatMap(bean -> bean.getImplClazz().interfaceNames().stream()).distinct()
+                .map(index::getClassByName).filter(Objects::nonNull)
+                .filter(it -> it.hasDeclaredAnnotation(RestClientDeclarations.REGISTERED)).map(Client::of);
     }
 
     /** @param key its {@code configKey}, or else the name of its interface */
-    private record Client(String type, String simpleName, String key) {
+    record Client(String type, String simpleName, String key) {
 
         static Client of(ClassInfo type) {
             AnnotationValue key = type.declaredAnnotation(RestClientDeclarations.REGISTERED).value("configKey");
@@ -48,11 +53,14 @@ public final class RestClientNamesProcessor {
             return new Client(name, type.simpleName(), key == null || key.asString().isEmpty() ? name : key.asString());
         }
 
-        Stream<SettingBuildItem> settings() {
+        Stream<String> addresses() {
             // Quarkus looks for any setting after the name of the interface and /mp-rest/, not only for those of MicroProfile.
-            return Stream.of(
-                    setting("url", URI.class, List.of(), Stream.of(names("url", "url"), names("uri", "uri"),
-                            Stream.of(type + MICROPROFILE + "override-uri")).flatMap(it -> it)),
+            return Stream.of(names("url", "url"), names("uri", "uri"), Stream.of(type + MICROPROFILE + "override-uri"))
+                    .flatMap(it -> it).distinct();
+        }
+
+        Stream<SettingBuildItem> settings() {
+            return Stream.of(setting("url", URI.class, List.of(), addresses()),
                     setting("connect-timeout", Long.class, List.of(PREFIX + "connect-timeout"),
                             names("connect-timeout", "connectTimeout")),
                     setting("read-timeout", Long.class, List.of(PREFIX + "read-timeout"), names("read-timeout", "readTimeout")),

@@ -67,13 +67,14 @@ public final class SchemaProcessor {
         Iterable<ConfigSource> sources = ConfigProvider.getConfig().getConfigSources();
         List<Declaration> ofSettings = SettingBuildItem.declarations(settings, sources);
         declarations.addAll(ofSettings);
-        RestClientDeclarations.in(index.getIndex()).stream().filter(plain -> ofSettings.stream()
+        RestClientDeclarations.in(index.getIndex(), beans).stream().filter(plain -> ofSettings.stream()
                 .noneMatch(it -> it.name().equals(plain.name()) && it.declaredIn().equals(plain.declaredIn())))
                 .forEach(declarations::add);
         declarations.addAll(
                 ExpressionDeclarations.ofAnnotations(index.getIndex(), LiveJobsProcessor.follow(config, capabilities)));
         // Quarkus reads its own settings once, also if a bean gets new instances of their mapping.
-        Predicate<Declaration> isOfPlatform = it -> it.name().startsWith(PLATFORM) && !it.has(Trait.SETTING);
+        Predicate<Declaration> isOfPlatform = it -> it.name().startsWith(PLATFORM) && !it.has(Trait.SETTING)
+                && !it.has(Trait.OTHER_NAME);
         Set<String> live = declarations.stream().filter(it -> it.live() && !isOfPlatform.test(it)).map(Declaration::name)
                 .collect(Collectors.toSet());
         declarations.addAll(ExpressionDeclarations.ofConfiguration(sources, name -> live.contains(name)

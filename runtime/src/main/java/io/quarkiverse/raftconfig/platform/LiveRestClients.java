@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -40,6 +41,14 @@ public class LiveRestClients implements ExtensionStart {
     private static final String ADDRESS = "an address that begins with http://, https:// or stork://, and has a valid host name and port";
     private static final int PORT_MAX = 65_535;
     private static final Set<String> SCHEMES = Set.of("http", "https", "stork", "storks");
+    private static final String CONNECT = "connect-timeout";
+    private static final String READ = "read-timeout";
+    private static final String TIMEOUT = "a timeout of 0 to " + Integer.MAX_VALUE + " milliseconds";
+
+    private final Map<Class<?>, Settings> firstSettings = new ConcurrentHashMap<>();
+
+    private record Settings(String address, long connectMillis, long readMillis, Map<String, String> headers) {
+    }
 
     /** Each REST client finds this service. It does nothing unless the build has added the bean. */
     public static final class Listener implements RestClientListener {
@@ -65,19 +74,33 @@ public class LiveRestClients implements ExtensionStart {
         Map<String, String> headers = running.source().without(() -> headers(own(type))).isEmpty() ? headers(ALL)
                 : new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.putAll(headers(own(type)));
-        builder.baseUri(address(type)).connectTimeout(millis(type, "connect-timeout"), TimeUnit.MILLISECONDS)
-                .readTimeout(millis(type, "read-timeout"), TimeUnit.MILLISECONDS)
-                .property(HEADERS, headers);
+        Settings now = new Settings(address(type), millis(type, CONNECT), millis(type, READ), headers);
+        // Nothing checks a first client, as without this class. A later one that can't work must not replace it.
+        Settings first = firstSettings.computeIfAbsent(type, it -> now);
+        if (!now.address.equals(first.address)) {
+            checkAddress(type);
+        }
+        if (now.connectMillis != first.connectMillis) {
+            checkMillis(type, CONNECT);
+        }
+        if (now.readMillis != first.readMillis) {
+            checkMillis(type, READ);
+        }
+        if (!now.headers.equals(first.headers)) {
+            checkHeaders(type);
+        }
+        builder.baseUri(URI.create(now.address)).connectTimeout(now.connectMillis, TimeUnit.MILLISECONDS)
+                .readTimeout(now.readMillis, TimeUnit.MILLISECONDS).property(HEADERS, headers);
     }
 
     @Override
     public List<Step> steps() {
         return Arc.container().beanManager().getBeans(Object.class, RestClient.LITERAL).stream()
                 .flatMap(LiveRestClients::interfaces).flatMap(type -> Stream.of(
-                        step(type, ADDRESS, () -> address(type)),
-                        step(type, "headers without line breaks", () -> Stream.of(own(type), ALL).forEach(it -> headers(it))),
-                        step(type, "a timeout of 0 to " + Integer.MAX_VALUE + " milliseconds",
-                                () -> Stream.of("connect-timeout", "read-timeout").forEach(it -> millis(type, it)))))
+                        step(type, ADDRESS, () -> checkAddress(type)),
+                        step(type, "headers without line breaks", () -> checkHeaders(type)),
+                        step(type, TIMEOUT, () -> checkMillis(type, CONNECT)),
+                        step(type, TIMEOUT, () -> checkMillis(type, READ))))
                 .toList();
     }
 
@@ -98,18 +121,26 @@ public class LiveRestClients implements ExtensionStart {
         return ALL + '"' + type.getName() + "\".";
     }
 
-    /** Quarkus would also accept an address with which each call fails. */
-    private static URI address(Class<?> type) {
-        URI address = URI.create(Stream.of("override-uri", hasUrlInFront(type) ? "url" : "uri", "url")
+    /** Empty if it has none. */
+    private static String address(Class<?> type) {
+        return Stream.of("override-uri", hasUrlInFront(type) ? "url" : "uri", "url")
                 .flatMap(it -> config().getOptionalValue(own(type) + it, String.class).stream()).findFirst()
-                .orElseGet(() -> type.getAnnotation(RegisterRestClient.class).baseUri()));
+                .orElseGet(() -> type.getAnnotation(RegisterRestClient.class).baseUri());
+    }
+
+    /** Quarkus would also accept an address with which each call fails. A deployed one may be a placeholder for {@code @Url}. */
+    private static void checkAddress(Class<?> type) {
+        String text = address(type);
+        if (!text.isEmpty() && Deployed.is(text, () -> address(type))) {
+            return;
+        }
+        URI address = URI.create(text);
         String scheme = String.valueOf(address.getScheme()).toLowerCase(Locale.ROOT);
         // For a name with an underscore there is no host, and the client would connect to localhost.
         boolean hasHost = (scheme.startsWith("stork") ? address.getAuthority() : address.getHost()) != null;
         if (!SCHEMES.contains(scheme) || !hasHost || address.getPort() > PORT_MAX) {
             throw new IllegalArgumentException("The REST client " + type.getName() + " needs " + ADDRESS);
         }
-        return address;
     }
 
     /** Quarkus prefers any {@code uri}, so a stored {@code url} might have no effect. If one is stored, the ordinals decide. */
@@ -121,12 +152,15 @@ public class LiveRestClients implements ExtensionStart {
     }
 
     private static long millis(Class<?> type, String setting) {
-        long millis = config().getOptionalValue(own(type) + setting, Long.class)
+        return config().getOptionalValue(own(type) + setting, Long.class)
                 .orElseGet(() -> config().getValue(ALL + setting, Long.class));
-        if (millis < 0 || millis > Integer.MAX_VALUE) {
+    }
+
+    private static void checkMillis(Class<?> type, String setting) {
+        long millis = millis(type, setting);
+        if ((millis < 0 || millis > Integer.MAX_VALUE) && !Deployed.is(millis, () -> millis(type, setting))) {
             throw new IllegalArgumentException(setting + " of " + type.getName() + " must be from 0 to " + Integer.MAX_VALUE);
         }
-        return millis;
     }
 
     private static Map<String, String> headers(String prefix) {
@@ -136,10 +170,18 @@ public class LiveRestClients implements ExtensionStart {
                 .sorted(Comparator.comparingInt(it -> config().getConfigValue(it.getValue()).getSourceOrdinal()))
                 .forEach(it -> config().getOptionalValue(it.getValue(), String.class)
                         .ifPresent(value -> headers.put(it.getKey(), value)));
-        if (headers.values().stream().anyMatch(it -> it.contains("\r") || it.contains("\n"))) {
-            throw new IllegalArgumentException("A header of " + prefix + "headers has a line break");
-        }
         return headers;
+    }
+
+    private static void checkHeaders(Class<?> type) {
+        for (String prefix : List.of(own(type), ALL)) {
+            headers(prefix).forEach((name, value) -> {
+                if ((value.contains("\r") || value.contains("\n"))
+                        && !Deployed.is(value, () -> headers(prefix).getOrDefault(name, ""))) {
+                    throw new IllegalArgumentException("A header of " + prefix + "headers has a line break");
+                }
+            });
+        }
     }
 
     private static Stream<String> prefixesOfHeaders(Class<?> type) {

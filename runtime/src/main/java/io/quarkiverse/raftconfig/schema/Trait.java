@@ -18,6 +18,6 @@ public enum Trait {
     SETTING,
     /** Of a {@link #SETTING}: a name that only counts if the setting has no value of its own. */
     DEFAULT,
-    /** Of a {@link #SETTING}: lists for people show another of its names. */
+    /** Of a setting of Quarkus: lists for people show another of its names. */
     OTHER_NAME
 }

@@ -6,9 +6,12 @@ import static org.hamcrest.Matchers.equalTo;
 
 import java.util.List;
 
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,13 +28,34 @@ class RestClientSettingsTest {
     private static final String BANK = "io.quarkiverse.raftconfig.rest.RestClientSettingsTest$Bank";
 
     @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClass(Bank.class))
+    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
+            .withApplicationRoot(jar -> jar.addClasses(Bank.class, Courier.class))
+            .overrideConfigKey("quarkus.rest-client.courier.url", "${courier.address:http://127.0.0.1:1}")
             .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-rest-client-jackson", Version.getVersion())));
 
     @RegisterRestClient(configKey = "bank")
     public interface Bank {
         @GET
         String rates();
+    }
+
+    @RequestScoped
+    @RegisterRestClient(configKey = "courier")
+    public interface Courier {
+        @GET
+        String status();
+    }
+
+    @Inject
+    @RestClient
+    Courier courier;
+
+    @ParameterizedTest
+    @CsvSource({ "courier/mp-rest/url, http://127.0.0.1:2, live", "courier.address, http://127.0.0.1:2, live",
+            "courier/mp-rest/readTimeout, 500, restart" })
+    void eachRequestReadsTheAddressOfItsClientAgain(String name, String value, String effect) {
+        given().contentType("text/plain").body(value).put(PROPERTY, name).then().statusCode(201).body("effect",
+                equalTo(effect));
     }
 
     @ParameterizedTest

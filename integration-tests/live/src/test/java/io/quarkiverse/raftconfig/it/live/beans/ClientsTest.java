@@ -38,6 +38,7 @@ import io.quarkiverse.raftconfig.it.live.Api;
 import io.quarkiverse.raftconfig.it.live.Stock;
 import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
+import io.quarkus.arc.Arc;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -58,6 +59,10 @@ class ClientsTest {
     Instance<Archive> archive;
     @RestClient
     Stock stock;
+    @RestClient
+    Webhooks webhooks;
+    @RestClient
+    Courier courier;
     @Inject
     OwnPort own;
     @Inject
@@ -80,7 +85,7 @@ class ClientsTest {
 
     @AfterEach
     void closeTheBank() {
-        Api.removeAll("bank", "till.");
+        Api.removeAll("bank", "till.", "webhooks", "ourier");
         updates.catchUp().join();
         server.close();
     }
@@ -166,6 +171,53 @@ class ClientsTest {
         Api.put(URL, "http://my_bank:8080").expect(422);
         assertThat(Api.put(URL, "bank-2:8080").expect(422).text()).contains("begins with http://");
         assertThat(Api.put("bank/mp-rest/readTimeout", "-1").expect(422).text()).contains("a timeout of 0 to");
+    }
+
+    @Test
+    void deployedValuesThatAWriteCouldNotHaveWorkAndComeBack() {
+        String prefix = "quarkus.rest-client.webhooks.";
+        assertThat(webhooks.echo(server.address("hook"))).isEqualTo("/hook/echo null");
+
+        // when another setting changes, and these two are replaced and restored
+        write(prefix + "headers.X-Tenant", "eu");
+        assertThat(webhooks.echo(server.address("hook"))).isEqualTo("/hook/echo eu");
+        Map.of("url", server.address("other"), "read-timeout", "9000").forEach((setting, value) -> {
+            write(prefix + setting, value);
+            assertThat(Api.send("DELETE", Api.pathOf(prefix + setting), "text/plain", "").status()).isIn(200, 204);
+        });
+        write(prefix + "headers.X-Tenant", "us");
+
+        // then it has followed, and writes are still checked
+        assertThat(webhooks.echo(server.address("hook"))).isEqualTo("/hook/echo us");
+        assertThat(Api.get("status").json().path("stale")).isEmpty();
+        Api.put(prefix + "url", "http://my_bank").expect(422);
+        Api.put(prefix + "read-timeout", "-2").expect(422);
+        Api.put(prefix + "connect-timeout", "-1").expect(422);
+    }
+
+    @Test
+    void onlyTheAddressOfAClientOfEachRequestIsLive() {
+        List<String> names = List.of("courier.address", "courier/mp-rest/url", Courier.class.getName() + "/mp-rest/uri",
+                Courier.class.getName() + "/mp-rest/override-uri");
+        for (String name : names) {
+            String path = "c" + names.indexOf(name);
+            Api.Answer answer = Api.send("PUT", Api.pathOf(name) + "?trial=none&comment=test", "text/plain",
+                    server.address(path));
+
+            assertThat(answer.expect(201).json().path("effect").asText()).as(name).isEqualTo("live");
+            assertThat(echoInANewRequest()).isEqualTo("/" + path + "/echo null");
+        }
+
+        assertThat(Api.restartPending()).doesNotContainAnyElementsOf(names);
+        assertThat(Api.put("courier/mp-rest/uri", server.address("a")).expect(422).text()).contains("must be tried");
+        assertThat(Api.put("quarkus.rest-client.courier.url", server.address("a")).expect(422).text()).contains("protected");
+        assertThat(Api.set("courier/mp-rest/readTimeout", "9000")).isEqualTo("restart");
+    }
+
+    private String echoInANewRequest() {
+        Arc.container().requestContext().terminate();
+        Arc.container().requestContext().activate();
+        return courier.echo();
     }
 
     @Test
