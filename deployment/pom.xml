@@ -47,6 +47,11 @@
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-kubernetes-spi</artifactId>
         </dependency>
+        <!-- Reads the code of beans. Quarkus has it too, and manages its version. -->
+        <dependency>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm-analysis</artifactId>
+        </dependency>
         <!-- An application with quarkus-kubernetes has these. -->
         <dependency>
             <groupId>io.dekorate</groupId>

@@ -15,17 +15,21 @@ import org.jboss.jandex.DotName;
 import org.jboss.jandex.FieldInfo;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
+import org.jboss.jandex.Type;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkus.arc.processor.BuiltinScope;
 import io.quarkus.arc.processor.DotNames;
+import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMapping;
 
 /**
- * Decides by the declarations of a class whether its bean can be created anew without harm. If in doubt, the bean keeps its
- * scope. It does not read bytecode, so it does not see that a method assigns an injected field.
+ * Decides by a class alone whether its bean can be created anew without harm. If in doubt, the bean keeps its scope.
+ * {@link BeanCode} reads its methods, and {@link OwnedBeans} later judges what ArC creates with it.
  */
 final class BeanClasses {
+    static final String PRODUCES = "it produces beans, which would keep their values";
+    static final String CACHED = "it has @CacheResult, and the cache would keep old results";
     private static final List<String> LIBRARIES = List.of("io.quarkus.", "io.smallrye.", "io.quarkiverse.raftconfig.runtime.",
             "io.quarkiverse.raftconfig.rest.runtime.");
     private static final DotName PATH = DotName.createSimple("jakarta.ws.rs.Path");
@@ -35,29 +39,39 @@ final class BeanClasses {
     private static final Map<String, String> ONCE = Map.of(
             "jakarta.annotation.PostConstruct", "it has @PostConstruct",
             "jakarta.annotation.PreDestroy", "it has @PreDestroy",
+            "jakarta.interceptor.AroundConstruct", "it has @AroundConstruct",
             "io.quarkus.runtime.Startup", "it has @Startup",
             "io.quarkus.runtime.Shutdown", "it has @Shutdown",
             "io.quarkus.arc.Lock", "it has @Lock, and two instances would have two locks",
-            "jakarta.enterprise.inject.Produces", "it produces beans, which would keep their values",
+            "jakarta.enterprise.inject.Produces", PRODUCES,
             "org.eclipse.microprofile.reactive.messaging.Outgoing", "it has @Outgoing, and its stream would keep its values");
+    static final DotName CACHE_RESULT = DotName.createSimple("io.quarkus.cache.CacheResult");
     /** Events of these packages, and {@code Object}, announce the start or the stop. */
     private static final List<String> LIFECYCLE = List.of("io.quarkus.", "io.vertx.", "jakarta.", "java.lang.Object");
-    /** The endings of interfaces that a framework calls once, or that own a resource. */
-    private static final List<String> CALLED_ONCE = List.of("Customizer", "Configurer", "Binder", "MeterFilter", "Closeable",
-            "QuarkusApplication", "Verticle", "RouteBuilder", "Feature");
 
     private final IndexView index;
     private final IndexView all;
-    private final BeanState state;
+    private final List<String> excluded;
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
     /**
      * @param index has the classes of the application
      * @param all finds any class
+     * @param excluded the names of the classes that must stay, with their subtypes
      */
-    BeanClasses(IndexView index, IndexView all) {
+    BeanClasses(IndexView index, IndexView all, List<String> excluded) {
         this.index = index;
         this.all = all;
-        this.state = new BeanState(index, all);
+        this.excluded = excluded;
+    }
+
+    /** After a typing error, the bean that was meant would lose its state. */
+    void requireExcludedClasses() {
+        List<String> unknown = excluded.stream().filter(it -> all.getClassByName(it) == null).toList();
+        if (!unknown.isEmpty()) {
+            throw new ConfigurationException("quarkus.raft-config.live-exclude names classes that the application does not have: "
+                    + String.join(", ", unknown) + ". Use full names, such as org.acme.Shop or org.acme.Shop$Till.");
+        }
     }
 
     boolean isOfApplication(ClassInfo type) {
@@ -76,14 +90,14 @@ final class BeanClasses {
             return false;
         }
         List<DotName> scopes = annotations.stream().map(AnnotationInstance::name)
-                .filter(it -> state.givesScope(it) && !it.equals(ADDED)).toList();
+                .filter(it -> givesScope(it) && !it.equals(ADDED)).toList();
         if (!scopes.isEmpty()) {
             return scopes.equals(List.of(DotNames.APPLICATION_SCOPED)) || scopes.equals(List.of(DotNames.SINGLETON));
         }
         // The default scope of a REST resource.
         return isResource(type)
                 && supertypes(type).flatMap(it -> it.declaredAnnotations().stream()).map(AnnotationInstance::name)
-                        .noneMatch(it -> state.givesScope(it) || it.withoutPackagePrefix().equals("RegisterRestClient"));
+                        .noneMatch(it -> givesScope(it) || it.withoutPackagePrefix().equals("RegisterRestClient"));
     }
 
     /** Whether it has a {@code @ConfigProperty} whose type keeps one value. */
@@ -110,26 +124,102 @@ final class BeanClasses {
     boolean injectsMapping(ClassInfo type) {
         return JandexTypes.withSuperclasses(type, all)
                 .flatMap(it -> Stream.concat(it.fields().stream().map(FieldInfo::type),
-                        it.constructors().stream().flatMap(its -> its.parameterTypes().stream())))
+                        it.constructors().stream().flatMap(constructor -> constructor.parameterTypes().stream())))
                 .map(it -> index.getClassByName(it.name()))
                 .anyMatch(it -> it != null && it.hasDeclaredAnnotation(ConfigMapping.class));
     }
 
     /**
-     * Null if the bean can be created anew.
+     * Null if the bean can get the scope.
      *
      * @param hasProxy whether its callers already get a proxy
      */
     @Nullable
-    String whyItMustStay(ClassInfo type, boolean hasProxy) {
-        List<ClassInfo> classes = JandexTypes.withSuperclasses(type, all).toList();
-        return Stream.of(Stream.ofNullable(state.of(type)), classes.stream().flatMap(BeanClasses::callbacks),
-                supertypes(type).skip(1).map(it -> it.name().withoutPackagePrefix())
-                        .filter(it -> CALLED_ONCE.stream().anyMatch(it::endsWith))
-                        .map(it -> "it implements " + it + ", which is called once"),
+    String whyItKeepsItsScope(ClassInfo type, boolean hasProxy) {
+        return Stream.of(Stream.ofNullable(whyItMustStay(type)),
                 index.getKnownDirectSubclasses(type.name()).stream().map(it -> it.name() + " would inherit its scope"),
-                hasProxy ? Stream.<String> empty() : Stream.ofNullable(whyItCanHaveNoProxy(type, classes)))
+                Stream.ofNullable(hasProxy ? null : whyItCanHaveNoProxy(type, JandexTypes.withSuperclasses(type, all).toList())))
                 .flatMap(it -> it).findFirst().orElse(null);
+    }
+
+    /** Null if a new instance of the class is as good as the old one. */
+    @Nullable
+    String whyItMustStay(ClassInfo type) {
+        List<ClassInfo> own = ownTypes(type);
+        return Stream.of(
+                supertypes(type).filter(it -> excluded.contains(it.name().toString()))
+                        .map(it -> "quarkus.raft-config.live-exclude names it"),
+                own.stream().flatMap(BeanClasses::callbacks), lastingResults(type),
+                own.stream().flatMap(it -> Stream.concat(Stream.ofNullable(it.superName()), it.interfaceNames().stream()))
+                        .filter(it -> !KnownCode.SUPERTYPE.has(it) && own.stream().map(ClassInfo::name).noneMatch(it::equals))
+                        .map(it -> "it is a subtype of " + it + ", which a framework may call only once"))
+                .flatMap(it -> it).findFirst().orElseGet(() -> code(type).ofClass(own));
+    }
+
+    /** Null if a new product is as good as the old one. */
+    @Nullable
+    String whyItsProductMustStay(MethodInfo producer) {
+        return code(producer.declaringClass()).ofProducer(producer);
+    }
+
+    private BeanCode code(ClassInfo type) {
+        return new BeanCode(loader, all, it -> isOfSameProject(type, it));
+    }
+
+    /** The class, and those of its supertypes that no framework defines. An interface of a REST API may be in any package. */
+    private List<ClassInfo> ownTypes(ClassInfo type) {
+        return supertypes(type).filter(it -> isOfSameProject(type, it.name().toString())
+                || it.annotationsMap().keySet().stream().anyMatch(BeanClasses::isOfRest)).distinct().toList();
+    }
+
+    /** By the start of the package, such as {@code org.acme}. The index can't tell: it has many libraries too. */
+    private static boolean isOfSameProject(ClassInfo type, String other) {
+        return project(type.name().toString()).equals(project(other));
+    }
+
+    private static List<String> project(String name) {
+        List<String> parts = List.of(name.split("\\.", -1));
+        return parts.subList(0, Math.min(parts.size() - 1, name.matches("(io\\.(quark|smallrye)|org\\.apache).*") ? 3 : 2));
+    }
+
+    private static boolean isOfRest(DotName annotation) {
+        return annotation.toString().startsWith("jakarta.ws.rs.");
+    }
+
+    /** Describes the methods whose results a cache or a framework may keep, with the values that they were made from. */
+    Stream<String> lastingResults(ClassInfo type) {
+        return ownTypes(type).stream().flatMap(declaring -> Stream.concat(
+                declaring.annotations(CACHE_RESULT).stream().map(it -> CACHED),
+                declaring.methods().stream().filter(BeanClasses::mayBeCalledOnce)
+                        .flatMap(method -> method.declaredAnnotations().stream().filter(it -> isOfFramework(it, type))
+                                .map(it -> "its method " + method.name() + "() has @" + it.name().withoutPackagePrefix()
+                                        + ", so a framework may call it once and keep the result"))));
+    }
+
+    /** A method that is called for each request or message gets that as a parameter, or is a resource method. */
+    private static boolean mayBeCalledOnce(MethodInfo method) {
+        return !method.isConstructor() && !Modifier.isStatic(method.flags())
+                && method.declaredAnnotations().stream().map(AnnotationInstance::name).noneMatch(BeanClasses::isOfRest)
+                && (method.parametersCount() == 0 || Stream.concat(Stream.of(method.returnType()), method.parameterTypes().stream())
+                        .anyMatch(it -> KnownCode.STREAM.has(it.name())));
+    }
+
+    private boolean isOfFramework(AnnotationInstance annotation, ClassInfo type) {
+        return annotation.runtimeVisible() && !KnownCode.ANNOTATION.has(annotation.name())
+                && !isOfSameProject(type, annotation.name().toString())
+                && !isMarked(annotation.name(), DotNames.INTERCEPTOR_BINDING) && !isMarked(annotation.name(), DotNames.QUALIFIER);
+    }
+
+    /** Whether {@code annotation} is a scope, or a stereotype, which may have one. */
+    private boolean givesScope(DotName annotation) {
+        return Stream
+                .of("jakarta.inject.Scope", "jakarta.enterprise.context.NormalScope", "jakarta.enterprise.inject.Stereotype")
+                .anyMatch(it -> isMarked(annotation, DotName.createSimple(it)));
+    }
+
+    private boolean isMarked(DotName name, DotName marker) {
+        ClassInfo type = all.getClassByName(name);
+        return type != null && type.hasDeclaredAnnotation(marker);
     }
 
     private static Stream<String> callbacks(ClassInfo type) {
@@ -137,7 +227,7 @@ final class BeanClasses {
                 ONCE.entrySet().stream().filter(it -> type.hasAnnotation(it.getKey())).map(Map.Entry::getValue).sorted(),
                 // Quarkus takes a method with a scope for a producer.
                 type.methods().stream().filter(it -> BuiltinScope.isIn(it.declaredAnnotations()))
-                        .map(it -> "it produces beans, which would keep their values"),
+                        .map(it -> PRODUCES),
                 type.annotations(DotNames.OBSERVES).stream().map(it -> it.target().asMethodParameter().type().name())
                         .filter(it -> LIFECYCLE.stream().anyMatch(it.toString()::startsWith))
                         .map(it -> "it observes " + it.withoutPackagePrefix()),
@@ -170,7 +260,17 @@ final class BeanClasses {
         return index.getKnownClasses().stream()
                 .flatMap(user -> Stream.concat(user.fields().stream().map(FieldInfo::type),
                         user.methods().stream().flatMap(it -> it.parameterTypes().stream())))
-                .anyMatch(it -> it.toString().contains(type.name().toString()));
+                .anyMatch(it -> mentions(it, type.name()));
+    }
+
+    private static boolean mentions(Type type, DotName name) {
+        return switch (type.kind()) {
+            case ARRAY -> mentions(type.asArrayType().constituent(), name);
+            case WILDCARD_TYPE -> mentions(type.asWildcardType().extendsBound(), name);
+            case PARAMETERIZED_TYPE -> type.name().equals(name)
+                    || type.asParameterizedType().arguments().stream().anyMatch(it -> mentions(it, name));
+            default -> type.name().equals(name);
+        };
     }
 
     /** The class itself first. */

@@ -1,48 +1,65 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import jakarta.enterprise.context.ApplicationScoped;
 
 import org.jboss.jandex.AnnotationTransformation;
 import org.jboss.jandex.AnnotationTransformation.TransformationContext;
 import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.DotName;
+import org.jboss.jandex.IndexView;
 import org.jboss.logging.Logger;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.live.StayingBeans;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
-import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.BuiltinScope;
 import io.quarkus.arc.processor.DotNames;
+import io.quarkus.arc.processor.StereotypeInfo;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
-import io.quarkus.deployment.annotations.Produce;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
+import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
+import io.quarkus.deployment.builditem.nativeimage.NativeImageResourceBuildItem;
 
 /** Makes unchanged beans {@link ConfigScoped}, if the setting {@code live} has them. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class LiveBeansProcessor {
     private static final Logger LOG = Logger.getLogger(LiveBeansProcessor.class);
 
+    private static BeanClasses classes(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index) {
+        return new BeanClasses(index.getIndex(), index.getComputingIndex(), config.liveExclude().orElse(List.of()));
+    }
+
     @BuildStep
     void beans(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index,
             BuildProducer<AnnotationsTransformerBuildItem> transformers) {
         if (config.follows(Live.BEANS)) {
-            BeanClasses classes = new BeanClasses(index.getIndex(), index.getComputingIndex());
+            BeanClasses classes = classes(config, index);
+            classes.requireExcludedClasses();
             transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()
                     .priority(ConfigScopeProcessor.LAST).when(it -> {
                         ClassInfo type = it.declaration().asClass();
                         return classes.isOfApplication(type) && classes.hasOneInstance(type, it.annotations())
                                 && (classes.hasPlainProperty(type)
                                         || (config.follows(Live.MAPPINGS) && classes.injectsMapping(type)))
-                                && classes.whyItMustStay(type, it.hasAnnotation(ApplicationScoped.class)) == null;
+                                && classes.whyItKeepsItsScope(type, it.hasAnnotation(ApplicationScoped.class)) == null;
                     }).transform(LiveBeansProcessor::changeScope)));
         }
     }
@@ -52,25 +69,82 @@ public final class LiveBeansProcessor {
         type.add(ConfigScoped.class);
     }
 
+    /** The scope is given before ArC has resolved anything. Only now is it known what each bean owns. */
     @BuildStep
-    @Produce(ValidationErrorBuildItem.class)
-    void logBeansThatStay(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index, ValidationPhaseBuildItem beans) {
-        if (!config.follows(Live.BEANS)) {
-            return;
-        }
-        BeanClasses classes = new BeanClasses(index.getIndex(), index.getComputingIndex());
-        SortedSet<String> lines = new TreeSet<>();
-        for (BeanInfo bean : beans.getContext().beans()) {
-            boolean hasProxy = BuiltinScope.APPLICATION.is(bean.getScope());
-            ClassInfo type = bean.isProducer() ? bean.getDeclaringBean().getImplClazz() : bean.getImplClazz();
-            if (bean.isSynthetic() || !classes.isOfApplication(type) || !keepsItsInstance(bean, classes)) {
+    StayingBeansBuildItem staying(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index, ValidationPhaseBuildItem phase,
+            BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
+        List<BeanInfo> beans = phase.getContext().beans().collect();
+        BeanClasses classes = classes(config, index);
+        OwnedBeans owned = new OwnedBeans(beans, classes, index.getComputingIndex());
+        Map<BeanInfo, String> reasons = new HashMap<>();
+        Set<BeanInfo> withLastingResults = new HashSet<>();
+        for (BeanInfo bean : beans) {
+            if (!bean.isClassBean() || !classes.isOfApplication(bean.getImplClazz())) {
                 continue;
             }
-            if (bean.isProducerMethod() && classes.hasPlainProperty(bean.getTarget().orElseThrow().asMethod())) {
+            // Another extension may have added the annotation.
+            boolean isCached = bean.hasAroundInvokeInterceptorWithBinding(BeanClasses.CACHE_RESULT);
+            if (isCached || (LivePoints.isScoped(bean) && classes.lastingResults(bean.getImplClazz()).findAny().isPresent())) {
+                withLastingResults.add(bean);
+            }
+            if (hasScopeFromSetting(bean, index.getIndex())) {
+                String reason = isCached ? BeanClasses.CACHED : owned.whyItMustStay(bean);
+                if (reason != null) {
+                    reasons.put(bean, reason);
+                }
+            }
+        }
+        if (!reasons.isEmpty()) {
+            resources.produce(new GeneratedResourceBuildItem(StayingBeans.RESOURCE, reasons.keySet().stream()
+                    .map(BeanInfo::getIdentifier).sorted().collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8)));
+            images.produce(new NativeImageResourceBuildItem(StayingBeans.RESOURCE));
+        }
+        StayingBeansBuildItem staying = new StayingBeansBuildItem(reasons.keySet(), withLastingResults);
+        if (config.follows(Live.BEANS)) {
+            logBeansThatStay(beans, reasons, classes, new LivePoints(beans, staying, config.follows(Live.MAPPINGS)));
+        }
+        for (String name : config.liveExclude().orElse(List.of())) {
+            if (beans.stream().anyMatch(it -> LivePoints.isScoped(it) && !staying.stays(it) && it.hasType(DotName.createSimple(name)))) {
+                LOG.warnf("quarkus.raft-config.live-exclude names %s, which still follows changes. The setting does not apply to "
+                        + "@ConfigScoped beans, mappings and REST clients.", name);
+            }
+        }
+        return staying;
+    }
+
+    private static boolean hasScopeFromSetting(BeanInfo bean, IndexView index) {
+        ClassInfo type = bean.getImplClazz();
+        return LivePoints.isScoped(bean) && (BuiltinScope.isIn(type.declaredAnnotations())
+                || Stream.concat(JandexTypes.withSuperclasses(type, index), bean.getStereotypes().stream().map(StereotypeInfo::getTarget))
+                        .noneMatch(it -> it.hasDeclaredAnnotation(ConfigScopeProcessor.SCOPE)));
+    }
+
+    /** @param reasons of the beans that have got the scope, and stay all the same */
+    private static void logBeansThatStay(List<BeanInfo> beans, Map<BeanInfo, String> reasons, BeanClasses classes,
+            LivePoints points) {
+        Set<BeanInfo> producing = beans.stream().filter(BeanInfo::isProducer).map(BeanInfo::getDeclaringBean)
+                .collect(Collectors.toSet());
+        SortedSet<String> lines = new TreeSet<>();
+        for (BeanInfo bean : beans) {
+            if (bean.isSynthetic() || !classes.isOfApplication(OwnedBeans.declaringClass(bean))) {
+                continue;
+            }
+            ClassInfo type = OwnedBeans.declaringClass(bean);
+            boolean isKept = (!LivePoints.isScoped(bean) || reasons.containsKey(bean))
+                    && bean.getAllInjectionPoints().stream().anyMatch(points::isKept);
+            if (isKept && bean.isProducerMethod() && classes.hasPlainProperty(bean.getTarget().orElseThrow().asMethod())) {
                 lines.add(type.name() + "#" + bean.getTarget().orElseThrow().asMethod().name() + "(): it is a producer");
-            } else if (bean.isClassBean() && classes.hasPlainProperty(type)) {
-                lines.add(type.name() + ": " + Objects.requireNonNullElse(classes.whyItMustStay(type, hasProxy),
-                        "it has its scope from a stereotype, a superclass or another extension"));
+            } else if (!bean.isClassBean() || !classes.hasPlainProperty(type)) {
+                continue;
+            } else if (reasons.containsKey(bean)) {
+                lines.add(type.name() + ": " + reasons.get(bean));
+            } else if (hasOneInstance(bean, classes)) {
+                lines.add(type.name() + ": "
+                        + Objects.requireNonNullElse(classes.whyItKeepsItsScope(type, BuiltinScope.APPLICATION.is(bean.getScope())),
+                                "it has its scope from a stereotype, a superclass or another extension"));
+            } else if (isKept && BuiltinScope.DEPENDENT.is(bean.getScope())) {
+                lines.add(type.name() + ": " + (producing.contains(bean) ? BeanClasses.PRODUCES
+                        : "it is @Dependent, and a bean that stays injects it"));
             }
         }
         if (!lines.isEmpty()) {
@@ -80,9 +154,9 @@ public final class LiveBeansProcessor {
     }
 
     /** The implementation of an interface with {@code @Path} is {@code @Dependent}, but Quarkus REST creates it only once. */
-    private static boolean keepsItsInstance(BeanInfo bean, BeanClasses classes) {
+    private static boolean hasOneInstance(BeanInfo bean, BeanClasses classes) {
         if (BuiltinScope.DEPENDENT.is(bean.getScope())) {
-            return bean.isClassBean() && classes.hasOneInstance(bean.getImplClazz(), bean.getImplClazz().declaredAnnotations());
+            return classes.hasOneInstance(bean.getImplClazz(), bean.getImplClazz().declaredAnnotations());
         }
         return BuiltinScope.APPLICATION.is(bean.getScope()) || BuiltinScope.SINGLETON.is(bean.getScope());
     }

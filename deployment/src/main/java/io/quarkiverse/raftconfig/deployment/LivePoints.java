@@ -5,17 +5,18 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.DotName;
-import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.BuiltinScope;
+import io.quarkus.arc.processor.DotNames;
 import io.quarkus.arc.processor.InjectionPointInfo;
 import io.smallrye.config.ConfigMapping;
 
@@ -26,10 +27,13 @@ final class LivePoints {
     private final boolean allMappings;
 
     /** @param allMappings whether a mapping follows wherever it is injected */
-    LivePoints(Collection<BeanInfo> beans, boolean allMappings) {
-        this.createdAnew = pointsOf(beans.stream().filter(LivePoints::isScoped));
-        this.kept = pointsOf(
-                beans.stream().filter(it -> !isScoped(it) && !isDependent(it) && !BuiltinScope.REQUEST.is(it.getScope())));
+    LivePoints(Collection<BeanInfo> beans, StayingBeansBuildItem staying, boolean allMappings) {
+        // A lookup is no part of a creation, so its values cause no new instance. But the bean may keep what it has looked up.
+        this.createdAnew = pointsOf(beans.stream().filter(it -> isScoped(it) && !staying.stays(it)), beans,
+                it -> !it.isProgrammaticLookup());
+        this.kept = pointsOf(beans.stream().filter(it -> staying.stays(it) || staying.hasLastingResults(it)
+                || (!isScoped(it) && !isDependent(it) && !isOfRequest(it))), beans,
+                it -> !it.getRequiredType().name().equals(DotNames.OBJECT));
         this.allMappings = allMappings;
     }
 
@@ -37,9 +41,17 @@ final class LivePoints {
         return createdAnew.contains(point);
     }
 
-    /** Whether a live point is in a {@code @Dependent} class that a bean of another scope injects too. */
+    /** Whether an instance, or a result that was made from it, keeps the value of {@code point} until a restart. */
+    boolean isKept(InjectionPointInfo point) {
+        return kept.contains(point);
+    }
+
+    /**
+     * Whether {@code point} gets new values, but the old ones last too: in a {@code @Dependent} class that a bean of another
+     * scope injects, or in a result that a cache or a framework keeps.
+     */
     boolean isAlsoKept(InjectionPointInfo point) {
-        return isLive(point) && kept.contains(point);
+        return isKept(point) && (isLive(point) || point.getTargetBean().filter(LivePoints::isOfRequest).isPresent());
     }
 
     /** Whether {@code point} gets new values of {@code mapping}, which it injects. */
@@ -60,27 +72,38 @@ final class LivePoints {
                         : own == null ? "" : own.prefix());
     }
 
-    /** Those of {@code beans}, and of the {@code @Dependent} beans that are created with them. */
-    private static Set<InjectionPointInfo> pointsOf(Stream<BeanInfo> beans) {
+    /**
+     * Those of {@code owners}, and of the {@code @Dependent} beans, interceptors and decorators that are created with them.
+     *
+     * @param counts whether the beans of an injection point count
+     */
+    private static Set<InjectionPointInfo> pointsOf(Stream<BeanInfo> owners, Collection<BeanInfo> beans,
+            Predicate<InjectionPointInfo> counts) {
         Set<InjectionPointInfo> points = new HashSet<>();
         Set<BeanInfo> seen = new HashSet<>();
-        Deque<BeanInfo> open = beans.collect(Collectors.toCollection(ArrayDeque::new));
+        Deque<BeanInfo> open = owners.collect(Collectors.toCollection(ArrayDeque::new));
         for (BeanInfo bean = open.poll(); bean != null; bean = open.poll()) {
             if (seen.add(bean)) {
                 points.addAll(bean.getAllInjectionPoints());
-                Stream.concat(Stream.of(bean.getDeclaringBean()),
-                        bean.getAllInjectionPoints().stream().map(InjectionPointInfo::getResolvedBean))
-                        .filter(LivePoints::isDependent).forEach(open::add);
+                Stream.ofNullable(bean.getDeclaringBean()).filter(LivePoints::isDependent).forEach(open::add);
+                bean.getAllInjectionPoints().stream().filter(counts).flatMap(it -> OwnedBeans.dependentsOf(it, beans))
+                        .forEach(open::add);
+                open.addAll(bean.getBoundInterceptors());
+                open.addAll(bean.getBoundDecorators());
             }
         }
         return points;
     }
 
-    private static boolean isScoped(BeanInfo bean) {
+    static boolean isScoped(BeanInfo bean) {
         return bean.getScope().getDotName().equals(ConfigScopeProcessor.SCOPE);
     }
 
-    private static boolean isDependent(@Nullable BeanInfo bean) {
-        return bean != null && BuiltinScope.DEPENDENT.is(bean.getScope());
+    private static boolean isOfRequest(BeanInfo bean) {
+        return BuiltinScope.REQUEST.is(bean.getScope());
+    }
+
+    private static boolean isDependent(BeanInfo bean) {
+        return BuiltinScope.DEPENDENT.is(bean.getScope());
     }
 }

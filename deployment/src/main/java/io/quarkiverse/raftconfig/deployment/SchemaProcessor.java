@@ -37,12 +37,12 @@ public final class SchemaProcessor {
     @BuildStep
     SchemaBuildItem schema(ValidationPhaseBuildItem beans, List<ConfigMappingBuildItem> mappings,
             List<ConfigPropertiesBuildItem> classes, CombinedIndexBuildItem index, List<SettingBuildItem> settings,
-            RaftConfigBuildTimeConfig config, Capabilities capabilities,
+            RaftConfigBuildTimeConfig config, Capabilities capabilities, StayingBeansBuildItem staying,
             BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
         ConstraintTexts constraints = new ConstraintTexts(index.getComputingIndex());
         List<Declaration> declarations = new ArrayList<>();
         List<MappingRoot> roots = new ArrayList<>();
-        LivePoints points = new LivePoints(beans.getContext().beans().collect(), config.follows(Live.MAPPINGS));
+        LivePoints points = new LivePoints(beans.getContext().beans().collect(), staying, config.follows(Live.MAPPINGS));
         for (InjectionPointInfo point : beans.getContext().getInjectionPoints()) {
             declarations.addAll(new InjectedDeclarations(point, constraints, points).all());
         }

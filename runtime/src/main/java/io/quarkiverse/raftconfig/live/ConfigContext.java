@@ -41,6 +41,7 @@ public final class ConfigContext implements InjectableContext {
     private static final ThreadLocal<@Nullable Round> OF_THREAD = new ThreadLocal<>();
 
     private final Replaced replaced = new Replaced();
+    private final StayingBeans staying = new StayingBeans();
     private final Map<Contextual<?>, Lock> firstCreations = new ConcurrentHashMap<>();
     /** How many threads run a round. Usually none does, and a call does not need {@link #OF_THREAD}. */
     private final AtomicInteger rounds = new AtomicInteger();
@@ -80,6 +81,10 @@ public final class ConfigContext implements InjectableContext {
         }
     }
 
+    public StayingBeans staying() {
+        return staying;
+    }
+
     /** Null until the configuration is complete. */
     public @Nullable RunningConfig config() {
         return config;
@@ -88,6 +93,9 @@ public final class ConfigContext implements InjectableContext {
     @Override
     @SuppressWarnings("unchecked")
     public <T> @Nullable T get(Contextual<T> bean) {
+        if (staying.has(bean)) {
+            return staying.get(bean);
+        }
         Round round = round();
         if (round != null) {
             return (T) round.instanceOf((InjectableBean<?>) bean);
@@ -98,7 +106,7 @@ public final class ConfigContext implements InjectableContext {
 
     @Override
     public <T> T get(Contextual<T> bean, CreationalContext<T> unused) {
-        return require(bean);
+        return staying.has(bean) ? staying.require(bean) : require(bean);
     }
 
     /** @throws RuntimeException of its creation, if the bean has no instance and can't get one */
@@ -275,6 +283,7 @@ public final class ConfigContext implements InjectableContext {
         synchronized (this) {
             isDestroyed = true;
         }
+        staying.destroy();
         List<Creation> all = Stream.concat(used(), replaced.take(it -> true).stream())
                 .sorted(Comparator.comparing((Creation it) -> !Creation.isRestClient(it.bean)).thenComparing(Creation::order)
                         .reversed())
@@ -291,6 +300,10 @@ public final class ConfigContext implements InjectableContext {
     /** Returns when the bean has a new instance, or has failed to get one. The old one is destroyed as after a change. */
     @Override
     public void destroy(Contextual<?> bean) {
+        if (staying.has(bean)) {
+            staying.destroy(bean);
+            return;
+        }
         Creation used = slots.getOrDefault(bean, Slot.EMPTY).used();
         if (used != null) {
             used.isDiscarded = true;
@@ -313,7 +326,7 @@ public final class ConfigContext implements InjectableContext {
 
     @Override
     public ContextState getState() {
-        Map<InjectableBean<?>, Object> instances = new HashMap<>();
+        Map<InjectableBean<?>, Object> instances = staying.instances();
         used().forEach(it -> instances.put(it.bean, Objects.requireNonNull(it.instance())));
         return () -> instances;
     }

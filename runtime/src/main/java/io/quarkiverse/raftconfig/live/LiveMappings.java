@@ -63,7 +63,7 @@ public final class LiveMappings {
                 return fromStartup(type, other.prefix());
             }
             Bean<?> into = point.getBean();
-            Class<?> scope = into == null ? null : into.getScope();
+            Class<?> scope = into == null || ConfigContext.ofApplication().staying().has(into) ? null : into.getScope();
             boolean everywhere = Boolean.TRUE.equals(context.getParams().get(EVERYWHERE));
             Object proxy = Arc.container().select(type, new NewestLiteral()).get();
             if (ConfigContext.ofApplication().creation() != null

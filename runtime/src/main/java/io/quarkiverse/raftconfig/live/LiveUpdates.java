@@ -102,10 +102,10 @@ public class LiveUpdates implements LivePart {
                 .thenCompose(created -> catchUp()).completeOnTimeout(null, START_SECONDS_MAX, TimeUnit.SECONDS).join();
     }
 
-    private static List<InjectableBean<?>> beans(Predicate<InjectableBean<?>> which) {
+    private List<InjectableBean<?>> beans(Predicate<InjectableBean<?>> which) {
         return Arc.container().beanManager().getBeans(Object.class, Any.Literal.INSTANCE).stream()
                 .filter(it -> it.getScope() == ConfigScoped.class).<InjectableBean<?>> map(it -> (InjectableBean<?>) it)
-                .filter(it -> !it.isSuppressed() && which.test(it)).toList();
+                .filter(it -> !it.isSuppressed() && !context.staying().has(it) && which.test(it)).toList();
     }
 
     /** A bean of another scope is usually created during a request, so its constructor may need one. */

@@ -4,6 +4,7 @@ import java.util.stream.Stream;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Destroyed;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -11,6 +12,7 @@ import jakarta.interceptor.Interceptor;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
+import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
@@ -50,6 +52,11 @@ public class LiveLifecycle {
 
     void stop(@Observes @Priority(1) ShutdownEvent event) {
         updates.stop();
+    }
+
+    /** What these beans own may still call {@code @ApplicationScoped} beans when it is destroyed. */
+    void destroyStaying(@Observes @Priority(Integer.MAX_VALUE) @BeforeDestroyed(ApplicationScoped.class) Object event) {
+        ConfigContext.ofApplication().staying().destroy();
     }
 
     /** ArC does not destroy the contexts of extensions. This comes late, because other beans may use these until their end. */

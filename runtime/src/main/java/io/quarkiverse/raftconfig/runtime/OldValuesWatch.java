@@ -17,6 +17,8 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.inject.Singleton;
 
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkiverse.raftconfig.ports.Loop;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.state.SeenState;
@@ -53,7 +55,8 @@ final class OldValuesWatch {
         Map<String, List<BooleanSupplier>> beans = new HashMap<>();
         Set<String> unknown = new HashSet<>();
         for (Bean<?> bean : container.beanManager().getBeans(Object.class, Any.Literal.INSTANCE)) {
-            boolean isShared = bean.getScope() == Singleton.class || bean.getScope() == ApplicationScoped.class;
+            boolean isShared = bean.getScope() == Singleton.class || bean.getScope() == ApplicationScoped.class
+                    || (bean.getScope() == ConfigScoped.class && ConfigContext.ofApplication().staying().has(bean));
             for (Class<?> type = bean.getBeanClass(); type != null; type = type.getSuperclass()) {
                 if (classes.contains(type.getName()) && isShared) {
                     InjectableContext context = container.getActiveContext(bean.getScope());

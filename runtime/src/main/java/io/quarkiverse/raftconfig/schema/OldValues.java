@@ -181,7 +181,8 @@ public final class OldValues {
             return ofBeans;
         }
         // What is read all the time belongs to beans that don't live long.
-        return !place.mapped() && uses.own(place.name()) == Effect.LIVE ? List.of() : List.of(atStart);
+        return !place.mapped() && !place.has(Trait.ALSO_KEPT) && uses.own(place.name()) == Effect.LIVE ? List.of()
+                : List.of(atStart);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.settings;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,6 +27,12 @@ public interface RaftConfigBuildTimeConfig {
      * stored too, but need a restart.
      */
     Optional<Set<Live>> live();
+
+    /**
+     * Classes whose beans `live` leaves as they are, by their full names: `org.acme.Shop`, `org.acme.Shop$Till`. This includes
+     * their subtypes, and the beans that inject one of them as a `@Dependent` bean. An unknown class fails the build.
+     */
+    Optional<List<String>> liveExclude();
 
     /** The HTTP API. */
     Rest rest();

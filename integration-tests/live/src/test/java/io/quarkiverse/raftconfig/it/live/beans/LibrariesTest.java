@@ -1,0 +1,119 @@
+package io.quarkiverse.raftconfig.it.live.beans;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import javax.sql.DataSource;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.UserTransaction;
+
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.eclipse.microprofile.faulttolerance.Retry;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.it.live.Api;
+import io.quarkus.cache.Cache;
+import io.quarkus.cache.CacheName;
+import io.quarkus.cache.CacheResult;
+import io.quarkus.test.junit.QuarkusTest;
+
+/** Which beans follow if they use the beans and interceptors of other extensions. */
+@QuarkusTest
+@SuppressWarnings("NullAway.Init") // Quarkus sets the fields.
+class LibrariesTest {
+    @Inject
+    Ordinary ordinary;
+    @Inject
+    Cached cached;
+    @Inject
+    CachedAndScoped scoped;
+
+    @AfterEach
+    void removeValues() {
+        Api.removeAll("libraries.");
+    }
+
+    @Test
+    void anOrdinaryServiceFollows() {
+        assertThat(Api.set("libraries.ordinary", "new")).isEqualTo("live");
+
+        await().until(() -> ordinary.word().equals("new"));
+        assertThat(Api.restartPending()).doesNotContain("libraries.ordinary");
+    }
+
+    @Test
+    void aBeanWithCachedResultsStays() {
+        assertThat(cached.word("before")).isEqualTo("old");
+
+        assertThat(Api.set("libraries.cached", "new")).isEqualTo("restart");
+
+        assertThat(cached.word("after")).isEqualTo("old");
+        assertThat(Api.restartPending()).contains("libraries.cached");
+    }
+
+    @Test
+    void withTheAnnotationItFollowsAndItsCacheCountsAsAnOldValue() {
+        assertThat(scoped.cachedWord("scoped")).isEqualTo("old");
+
+        Api.set("libraries.scoped", "new");
+
+        await().until(() -> scoped.word().equals("new"));
+        assertThat(Api.restartPending()).contains("libraries.scoped");
+    }
+
+    @ApplicationScoped
+    static class Ordinary {
+        @ConfigProperty(name = "libraries.ordinary", defaultValue = "old")
+        String word;
+        @Inject
+        ObjectMapper json;
+        @Inject
+        DataSource database;
+        @Inject
+        UserTransaction transaction;
+        @RestClient
+        Bank bank;
+        @CacheName("rates")
+        Cache rates;
+
+        @Retry
+        @Transactional
+        String word() {
+            return word;
+        }
+    }
+
+    @ApplicationScoped
+    static class Cached {
+        @ConfigProperty(name = "libraries.cached", defaultValue = "old")
+        String word;
+
+        @CacheResult(cacheName = "rates")
+        String word(String key) {
+            return word;
+        }
+    }
+
+    @ConfigScoped
+    static class CachedAndScoped {
+        @ConfigProperty(name = "libraries.scoped", defaultValue = "old")
+        String word;
+
+        String word() {
+            return word;
+        }
+
+        @CacheResult(cacheName = "rates")
+        String cachedWord(String key) {
+            return word;
+        }
+    }
+}
