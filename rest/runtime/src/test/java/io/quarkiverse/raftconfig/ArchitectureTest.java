@@ -303,7 +303,7 @@ class ArchitectureTest {
                 .map(type -> type.getEnclosingClass().orElse(type).getSimpleName()).distinct())
                 .containsExactlyInAnyOrder("Allowed", "CheckedTypes", "Constraints", "Conversion", "MappingGroup", "ValueType",
                         // Their build steps register these resources.
-                        "Schema", "Console",
+                        "Schema", "Console", "StayingBeans",
                         // In static initializers.
                         "Generation", "HttpInsides", "Quarkus3", "Route",
                         // The class that SmallRye Config has generated for a mapping.
