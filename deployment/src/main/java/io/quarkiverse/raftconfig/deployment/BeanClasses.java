@@ -69,8 +69,9 @@ final class BeanClasses {
     void requireExcludedClasses() {
         List<String> unknown = excluded.stream().filter(it -> all.getClassByName(it) == null).toList();
         if (!unknown.isEmpty()) {
-            throw new ConfigurationException("quarkus.raft-config.live-exclude names classes that the application does not have: "
-                    + String.join(", ", unknown) + ". Use full names, such as org.acme.Shop or org.acme.Shop$Till.");
+            throw new ConfigurationException(
+                    "quarkus.raft-config.live-exclude names classes that the application does not have: "
+                            + String.join(", ", unknown) + ". Use full names, such as org.acme.Shop or org.acme.Shop$Till.");
         }
     }
 
@@ -138,7 +139,8 @@ final class BeanClasses {
     String whyItKeepsItsScope(ClassInfo type, boolean hasProxy) {
         return Stream.of(Stream.ofNullable(whyItMustStay(type)),
                 index.getKnownDirectSubclasses(type.name()).stream().map(it -> it.name() + " would inherit its scope"),
-                Stream.ofNullable(hasProxy ? null : whyItCanHaveNoProxy(type, JandexTypes.withSuperclasses(type, all).toList())))
+                Stream.ofNullable(
+                        hasProxy ? null : whyItCanHaveNoProxy(type, JandexTypes.withSuperclasses(type, all).toList())))
                 .flatMap(it -> it).findFirst().orElse(null);
     }
 
@@ -200,14 +202,16 @@ final class BeanClasses {
     private static boolean mayBeCalledOnce(MethodInfo method) {
         return !method.isConstructor() && !Modifier.isStatic(method.flags())
                 && method.declaredAnnotations().stream().map(AnnotationInstance::name).noneMatch(BeanClasses::isOfRest)
-                && (method.parametersCount() == 0 || Stream.concat(Stream.of(method.returnType()), method.parameterTypes().stream())
-                        .anyMatch(it -> KnownCode.STREAM.has(it.name())));
+                && (method.parametersCount() == 0
+                        || Stream.concat(Stream.of(method.returnType()), method.parameterTypes().stream())
+                                .anyMatch(it -> KnownCode.STREAM.has(it.name())));
     }
 
     private boolean isOfFramework(AnnotationInstance annotation, ClassInfo type) {
         return annotation.runtimeVisible() && !KnownCode.ANNOTATION.has(annotation.name())
                 && !isOfSameProject(type, annotation.name().toString())
-                && !isMarked(annotation.name(), DotNames.INTERCEPTOR_BINDING) && !isMarked(annotation.name(), DotNames.QUALIFIER);
+                && !isMarked(annotation.name(), DotNames.INTERCEPTOR_BINDING)
+                && !isMarked(annotation.name(), DotNames.QUALIFIER);
     }
 
     /** Whether {@code annotation} is a scope, or a stereotype, which may have one. */

@@ -193,7 +193,8 @@ final class BeanCode {
             } else if (step.instruction() instanceof InvokeDynamicInsnNode lambda) {
                 unknown = Arrays.stream(lambda.bsmArgs).filter(Handle.class::isInstance).map(Handle.class::cast)
                         .flatMap(it -> unknownCall(it.getOwner(), it.getName(), it.getDesc(),
-                                it.getTag() == Opcodes.H_INVOKESTATIC || it.getOwner().equals(method.owner.name), ofBean).stream())
+                                it.getTag() == Opcodes.H_INVOKESTATIC || it.getOwner().equals(method.owner.name), ofBean)
+                                .stream())
                         .findFirst();
             }
             if (unknown.isPresent()) {
@@ -235,9 +236,11 @@ final class BeanCode {
 
     /** {@code Config}, a mapping, or a group that is declared in one. */
     private boolean isConfiguration(String owner) {
-        ClassInfo type = owner.startsWith("[") || owner.startsWith("java/") ? null : all.getClassByName(owner.replace('/', '.'));
-        return KnownCode.CONFIG.has(owner) || (type != null && type.isInterface() && (type.hasDeclaredAnnotation(ConfigMapping.class)
-                || (type.enclosingClass() != null && isConfiguration(type.enclosingClass().toString('/')))));
+        ClassInfo type = owner.startsWith("[") || owner.startsWith("java/") ? null
+                : all.getClassByName(owner.replace('/', '.'));
+        return KnownCode.CONFIG.has(owner)
+                || (type != null && type.isInterface() && (type.hasDeclaredAnnotation(ConfigMapping.class)
+                        || (type.enclosingClass() != null && isConfiguration(type.enclosingClass().toString('/')))));
     }
 
     private static String describe(String owner, String name) {

@@ -71,7 +71,8 @@ public final class LiveBeansProcessor {
 
     /** The scope is given before ArC has resolved anything. Only now is it known what each bean owns. */
     @BuildStep
-    StayingBeansBuildItem staying(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index, ValidationPhaseBuildItem phase,
+    StayingBeansBuildItem staying(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index,
+            ValidationPhaseBuildItem phase,
             BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
         List<BeanInfo> beans = phase.getContext().beans().collect();
         BeanClasses classes = classes(config, index);
@@ -104,9 +105,12 @@ public final class LiveBeansProcessor {
             logBeansThatStay(beans, reasons, classes, new LivePoints(beans, staying, config.follows(Live.MAPPINGS)));
         }
         for (String name : config.liveExclude().orElse(List.of())) {
-            if (beans.stream().anyMatch(it -> LivePoints.isScoped(it) && !staying.stays(it) && it.hasType(DotName.createSimple(name)))) {
-                LOG.warnf("quarkus.raft-config.live-exclude names %s, which still follows changes. The setting does not apply to "
-                        + "@ConfigScoped beans, mappings and REST clients.", name);
+            if (beans.stream()
+                    .anyMatch(it -> LivePoints.isScoped(it) && !staying.stays(it) && it.hasType(DotName.createSimple(name)))) {
+                LOG.warnf(
+                        "quarkus.raft-config.live-exclude names %s, which still follows changes. The setting does not apply to "
+                                + "@ConfigScoped beans, mappings and REST clients.",
+                        name);
             }
         }
         return staying;
@@ -115,7 +119,9 @@ public final class LiveBeansProcessor {
     private static boolean hasScopeFromSetting(BeanInfo bean, IndexView index) {
         ClassInfo type = bean.getImplClazz();
         return LivePoints.isScoped(bean) && (BuiltinScope.isIn(type.declaredAnnotations())
-                || Stream.concat(JandexTypes.withSuperclasses(type, index), bean.getStereotypes().stream().map(StereotypeInfo::getTarget))
+                || Stream
+                        .concat(JandexTypes.withSuperclasses(type, index),
+                                bean.getStereotypes().stream().map(StereotypeInfo::getTarget))
                         .noneMatch(it -> it.hasDeclaredAnnotation(ConfigScopeProcessor.SCOPE)));
     }
 
@@ -134,13 +140,16 @@ public final class LiveBeansProcessor {
                     && bean.getAllInjectionPoints().stream().anyMatch(points::isKept);
             if (isKept && bean.isProducerMethod() && classes.hasPlainProperty(bean.getTarget().orElseThrow().asMethod())) {
                 lines.add(type.name() + "#" + bean.getTarget().orElseThrow().asMethod().name() + "(): it is a producer");
-            } else if (!bean.isClassBean() || !classes.hasPlainProperty(type)) {
+            }
+            if (!bean.isClassBean() || !classes.hasPlainProperty(type)) {
                 continue;
-            } else if (reasons.containsKey(bean)) {
+            }
+            if (reasons.containsKey(bean)) {
                 lines.add(type.name() + ": " + reasons.get(bean));
             } else if (hasOneInstance(bean, classes)) {
                 lines.add(type.name() + ": "
-                        + Objects.requireNonNullElse(classes.whyItKeepsItsScope(type, BuiltinScope.APPLICATION.is(bean.getScope())),
+                        + Objects.requireNonNullElse(
+                                classes.whyItKeepsItsScope(type, BuiltinScope.APPLICATION.is(bean.getScope())),
                                 "it has its scope from a stereotype, a superclass or another extension"));
             } else if (isKept && BuiltinScope.DEPENDENT.is(bean.getScope())) {
                 lines.add(type.name() + ": " + (producing.contains(bean) ? BeanClasses.PRODUCES

@@ -130,7 +130,8 @@ final class OwnedBeans {
         List<AnnotationTarget> injected = bean.getAllInjectionPoints().stream().map(InjectionPointInfo::getAnnotationTarget)
                 .toList();
         return JandexTypes.withSuperclasses(declaringClass(bean), all).flatMap(it -> it.fields().stream())
-                .filter(it -> (it.flags() & (Modifier.STATIC | Modifier.FINAL | Modifier.PRIVATE)) == 0 && !injected.contains(it))
+                .filter(it -> (it.flags() & (Modifier.STATIC | Modifier.FINAL | Modifier.PRIVATE)) == 0
+                        && !injected.contains(it))
                 .findFirst().map(it -> "its field " + it.name() + " may have state")
                 .orElseGet(() -> classes.whyItMustStay(declaringClass(bean)));
     }

@@ -55,7 +55,8 @@ class BeanClassesTest {
     }
 
     private static BeanClasses excluding(String name) {
-        return new BeanClasses(index, new IndexWrapper(index, BeanClassesTest.class.getClassLoader(), new PersistentClassIndex()),
+        return new BeanClasses(index,
+                new IndexWrapper(index, BeanClassesTest.class.getClassLoader(), new PersistentClassIndex()),
                 List.of(name));
     }
 

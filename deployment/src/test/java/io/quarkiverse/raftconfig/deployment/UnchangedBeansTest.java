@@ -220,7 +220,8 @@ class UnchangedBeansTest {
         write(Changes.none().put("unfinished.key", "k"));
         write(Changes.none().remove("unfinished.key"));
         assertThat(unfinished.key()).isEqualTo("k");
-        assertThat(updates.stale().map(StalePlace::description)).singleElement().asString().contains(Unfinished.class.getName());
+        assertThat(updates.stale().map(StalePlace::description)).singleElement().asString()
+                .contains(Unfinished.class.getName());
         write(Changes.none().put("unfinished.key", "k"));
     }
 
