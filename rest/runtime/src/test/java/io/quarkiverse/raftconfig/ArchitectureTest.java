@@ -304,6 +304,8 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder("Allowed", "CheckedTypes", "Constraints", "Conversion", "MappingGroup", "ValueType",
                         // Their build steps register these resources.
                         "Schema", "Console", "StayingBeans",
+                        // LiveJobsProcessor registers these members.
+                        "SchedulerInsides",
                         // In static initializers.
                         "Generation", "HttpInsides", "Quarkus3", "Route",
                         // The class that SmallRye Config has generated for a mapping.

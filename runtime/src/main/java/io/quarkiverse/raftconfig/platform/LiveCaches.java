@@ -78,8 +78,8 @@ public class LiveCaches implements LiveExtension, ExtensionStart {
     }
 
     /**
-     * Caffeine hides expired entries, but removes them only later, so a longer expiry would bring them back. Its cleanup does not
-     * help: it stops at the first entry that is still loading.
+     * Caffeine hides expired entries, but removes them only later, so a longer expiry would bring them back. Its cleanup does
+     * not help: it stops at the first entry that is still loading.
      */
     private static Limit<Duration> expiry(String name, Function<CaffeineCacheInfo, @Nullable Duration> getter,
             BiConsumer<CaffeineCache, Duration> setter) {

@@ -17,9 +17,9 @@ import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
 
 /**
- * One declared job whose schedule can change. Until it does, the job is as Quarkus has created it. Then it gets another trigger,
- * and keeps its pause, its runs in progress and its rhythm. That happens on the scheduler's thread, so no run is lost or
- * repeated. Thread-safe.
+ * One declared job whose schedule can change. Until it does, the job is as Quarkus has created it. Then it gets another
+ * trigger, and keeps its pause, its runs in progress and its rhythm. That happens on the scheduler's thread, so no run is lost
+ * or repeated. Thread-safe.
  */
 final class LiveJob {
 
@@ -152,8 +152,13 @@ final class LiveJob {
 
     /** After a run at 51.9, a cron trigger announces that of second 52 for 52.9. */
     private static boolean isDue(Trigger trigger, Instant now) {
-        Instant next = trigger.getNextFireTime();
-        return next != null && !next.truncatedTo(ChronoUnit.SECONDS).isAfter(now);
+        try {
+            Instant next = trigger.getNextFireTime();
+            return next != null && !next.truncatedTo(ChronoUnit.SECONDS).isAfter(now);
+        } catch (RuntimeException e) {
+            // A deployed expression may fail in some months. It must still be possible to replace it.
+            return false;
+        }
     }
 
     /** The application has paused or resumed {@code reached}. At the moment of a change, that can be the replaced trigger. */

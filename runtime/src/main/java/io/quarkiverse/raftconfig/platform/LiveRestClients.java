@@ -128,7 +128,7 @@ public class LiveRestClients implements ExtensionStart {
                 .orElseGet(() -> type.getAnnotation(RegisterRestClient.class).baseUri());
     }
 
-    /** Quarkus would also accept an address with which each call fails. A deployed one may be a placeholder for {@code @Url}. */
+    /** Quarkus would also accept an address with which each call fails. A deployed one may stand in for {@code @Url}. */
     private static void checkAddress(Class<?> type) {
         String text = address(type);
         if (!text.isEmpty() && Deployed.is(text, () -> address(type))) {

@@ -52,6 +52,11 @@ public class Jobs {
     void others() {
     }
 
+    /** Quarkus accepts this expression, though its trigger throws in some months. The delay keeps it from doing that. */
+    @Scheduled(identity = "monthly", cron = "${jobs.monthly:0 0 0 31W * ?}", delayed = "24h")
+    void monthly() {
+    }
+
     void pauseEarly(@Observes @Priority(10) StartupEvent event, Scheduler scheduler) {
         scheduler.pause("paused");
     }

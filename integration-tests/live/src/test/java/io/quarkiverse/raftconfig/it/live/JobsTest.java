@@ -41,7 +41,8 @@ class JobsTest {
     @AfterEach
     void removeValues() {
         Api.removeAll("jobs.");
-        await().until(() -> Stream.of("report", "export", "tick", "abroad").allMatch(it -> scheduler.getScheduledJob(it) == null));
+        await().until(() -> Stream.of("report", "export", "tick", "abroad").map(scheduler::getScheduledJob)
+                .allMatch(Objects::isNull));
     }
 
     @Test
@@ -200,6 +201,15 @@ class JobsTest {
     @ValueSource(strings = { "0 0 0 31W * ?", "0 0 0 29W * ?", "0 0 0 30W 4 ?", "0 0 0 ? * FRI-MON/2" })
     void aCronThatWouldStopTheSchedulerIsRejected(String cron) {
         assertThat(Api.put("jobs.tick", cron).expect(422).text()).contains("in every month");
+    }
+
+    @Test
+    void aDeployedCronThatAWriteCouldNotHaveComesBack() {
+        change("monthly", "0 0 0 LW * ?");
+
+        Api.removeAll("jobs.monthly");
+
+        await().until(() -> scheduler.getScheduledJob("monthly").toString().contains("31W"));
     }
 
     @ParameterizedTest
