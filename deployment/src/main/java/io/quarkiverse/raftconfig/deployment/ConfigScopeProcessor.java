@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.spi.DefinitionException;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 
+import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTransformation;
 import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.ClassType;
@@ -136,7 +138,7 @@ public final class ConfigScopeProcessor {
         }
     }
 
-    /** Injection points are not resolved yet. So if any bean has the scope, all injected mappings get these two beans. */
+    /** Injection points are not resolved yet. So if any bean has the scope, all injected mappings get these beans. */
     @BuildStep(onlyIf = RaftConfigEnabled.class)
     void mappings(RaftConfigBuildTimeConfig config, BeanDiscoveryFinishedBuildItem discovered,
             List<ConfigClassBuildItem> classes, BuildProducer<SyntheticBeanBuildItem> beans) {
@@ -151,9 +153,14 @@ public final class ConfigScopeProcessor {
                 continue;
             }
             Class<?> type = mapping.getConfigClass();
-            beans.produce(SyntheticBeanBuildItem.configure(type).addType(type).scope(ConfigScoped.class)
-                    .addQualifier(LiveMappings.Newest.class).unremovable().creator(LiveMappings.Current.class)
-                    .param(LiveMappings.TYPE, type).param(LiveMappings.PREFIX, mapping.getPrefix()).done());
+            String[] methods = MappedDeclarations.prefixesByMethod(type, mapping.getPrefix()).entrySet().stream()
+                    .flatMap(it -> Stream.of(it.getKey(), it.getValue())).toArray(String[]::new);
+            for (boolean madeLive : List.of(false, true)) {
+                beans.produce(SyntheticBeanBuildItem.configure(type).addType(type).scope(ConfigScoped.class)
+                        .addQualifier(AnnotationInstance.builder(LiveMappings.Newest.class).add("madeLive", madeLive).build())
+                        .unremovable().creator(LiveMappings.Current.class).param(LiveMappings.TYPE, type)
+                        .param(LiveMappings.PREFIX, mapping.getPrefix()).param(LiveMappings.METHODS, methods).done());
+            }
             // With the lowest priority, so that a mock of the application wins.
             beans.produce(SyntheticBeanBuildItem.configure(type).types(mapping.getTypes().toArray(Type[]::new))
                     .identifier("raft-config").alternative(true).priority(Integer.MIN_VALUE)

@@ -89,8 +89,9 @@ final class ExpressionDeclarations {
             boolean follows = live || (jobsFollow && braces && SCHEDULES.contains(attribute.name()));
             if (!attribute.name().equals(MESSAGE) && !(braces && isIgnored(attribute, annotation))) {
                 texts(attribute).flatMap(text -> names(braces && isInBraces(text) ? "$" + text.strip() : text).stream())
-                        .forEach(name -> declarations.add(new Declaration(name, TEXT, optional, follows, type.name().toString(),
-                                member, false, null, List.of())));
+                        .map(name -> new Declaration(name, TEXT, optional, follows, type.name().toString(), member, false, null,
+                                List.of()))
+                        .forEach(it -> declarations.add(follows && !live ? it.with(Trait.MADE_LIVE) : it));
             }
         }
         return declarations;

@@ -10,7 +10,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Provider;
 
@@ -34,7 +33,6 @@ import io.quarkus.arc.processor.InjectionPointInfo;
 /** The property that a {@code @ConfigProperty} declares. */
 final class InjectedDeclarations {
     private static final DotName CONFIG_PROPERTY = DotName.createSimple(ConfigProperty.class);
-    private static final DotName REQUEST_SCOPED = DotName.createSimple(RequestScoped.class);
     /** These types read the value at each call (MP Config §5.2). */
     private static final Set<String> LIVE = Set.of(Supplier.class.getName(), Provider.class.getName(),
             Instance.class.getName(), LiveValue.class.getName());
@@ -81,8 +79,7 @@ final class InjectedDeclarations {
     }
 
     private List<Declaration> declared(String name, ClassInfo in, String member) {
-        boolean live = points.isLive(point)
-                || point.getTargetBean().map(it -> it.getScope().getDotName().equals(REQUEST_SCOPED)).orElse(false);
+        boolean live = points.isLive(point) || points.isOfRequests(point);
         boolean optional = false;
         boolean wrapped = false;
         Type type = point.getType();
@@ -114,8 +111,16 @@ final class InjectedDeclarations {
             all.add(new Declaration(element, arguments.get(arguments.size() - 1), false, live, in.name().toString(), member,
                     false, null, rules));
         }
-        return points.isAlsoKept(point) && !isLive(point.getType()) ? all.stream().map(it -> it.with(Trait.ALSO_KEPT)).toList()
-                : all;
+        if (!isLive(point.getType())) {
+            addTrait(all, Trait.ALSO_KEPT, points.isAlsoKept(point));
+            addTrait(all, Trait.MADE_LIVE, live && !points.isAskedFor(point) && !points.isOfRequests(point));
+            addTrait(all, Trait.LIFETIME_UNKNOWN, !live && points.hasUnknownLifetime(point));
+        }
+        return all;
+    }
+
+    private static void addTrait(List<Declaration> declarations, Trait trait, boolean applies) {
+        declarations.replaceAll(it -> applies ? it.with(trait) : it);
     }
 
     private static @Nullable String elementName(String name, ValueType type) {

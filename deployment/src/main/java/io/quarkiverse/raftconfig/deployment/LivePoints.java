@@ -12,33 +12,64 @@ import java.util.stream.Stream;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.DotName;
+import org.jboss.jandex.IndexView;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.BuiltinScope;
 import io.quarkus.arc.processor.DotNames;
 import io.quarkus.arc.processor.InjectionPointInfo;
+import io.quarkus.arc.processor.StereotypeInfo;
 import io.smallrye.config.ConfigMapping;
 
 /** Which injection points get new values because their bean is {@link ConfigScoped}, or because all mappings follow. */
 final class LivePoints {
     private final Set<InjectionPointInfo> createdAnew;
     private final Set<InjectionPointInfo> kept;
+    /** A part of {@link #createdAnew}: in classes with the annotation. */
+    private final Set<InjectionPointInfo> askedFor;
+    private final Set<InjectionPointInfo> ofRequests;
+    /** A part of {@link #kept}: these certainly last until the stop. */
+    private final Set<InjectionPointInfo> lasting;
     private final boolean allMappings;
 
     /** @param allMappings whether a mapping follows wherever it is injected */
-    LivePoints(Collection<BeanInfo> beans, StayingBeansBuildItem staying, boolean allMappings) {
+    LivePoints(Collection<BeanInfo> beans, StayingBeansBuildItem staying, IndexView index, boolean allMappings) {
         // A lookup is no part of a creation, so its values cause no new instance. But the bean may keep what it has looked up.
         this.createdAnew = pointsOf(beans.stream().filter(it -> isScoped(it) && !staying.stays(it)), beans,
                 it -> !it.isProgrammaticLookup());
         this.kept = pointsOf(beans.stream().filter(it -> staying.stays(it) || staying.hasLastingResults(it)
                 || (!isScoped(it) && !isDependent(it) && !isOfRequest(it))), beans,
                 it -> !it.getRequiredType().name().equals(DotNames.OBJECT));
+        Predicate<InjectionPointInfo> isInjected = it -> !it.isProgrammaticLookup();
+        this.askedFor = pointsOf(beans.stream().filter(it -> isScoped(it) && isAnnotated(it, index)), beans, isInjected);
+        this.ofRequests = pointsOf(beans.stream().filter(LivePoints::isOfRequest), beans, isInjected);
+        this.lasting = pointsOf(beans.stream().filter(it -> staying.stays(it) || BuiltinScope.APPLICATION.is(it.getScope())
+                || BuiltinScope.SINGLETON.is(it.getScope())), beans, isInjected);
         this.allMappings = allMappings;
     }
 
     boolean isLive(InjectionPointInfo point) {
         return createdAnew.contains(point);
+    }
+
+    /** Whether the code itself asks for new values at {@code point}, and not only the setting {@code live}. */
+    boolean isAskedFor(InjectionPointInfo point) {
+        return askedFor.contains(point);
+    }
+
+    /** Whether {@code point} gets its value anew for each request. */
+    boolean isOfRequests(InjectionPointInfo point) {
+        return point.getTargetBean().filter(LivePoints::isOfRequest).isPresent()
+                || (ofRequests.contains(point) && !isKept(point));
+    }
+
+    /** Whether the bean of {@code point} may live for a moment or until the stop. */
+    boolean hasUnknownLifetime(InjectionPointInfo point) {
+        return !lasting.contains(point) && point.getTargetBean()
+                .filter(it -> !isScoped(it) && !BuiltinScope.APPLICATION.is(it.getScope())
+                        && !BuiltinScope.SINGLETON.is(it.getScope()))
+                .isPresent();
     }
 
     /** Whether an instance, or a result that was made from it, keeps the value of {@code point} until a restart. */
@@ -97,6 +128,14 @@ final class LivePoints {
 
     static boolean isScoped(BeanInfo bean) {
         return bean.getScope().getDotName().equals(ConfigScopeProcessor.SCOPE);
+    }
+
+    /** Whether the application has given {@code bean} the scope, and not the setting {@code live}. */
+    private static boolean isAnnotated(BeanInfo bean, IndexView index) {
+        return bean.isProducer() || (bean.isClassBean() && Stream
+                .concat(JandexTypes.withSuperclasses(bean.getImplClazz(), index),
+                        bean.getStereotypes().stream().map(StereotypeInfo::getTarget))
+                .anyMatch(it -> it.hasDeclaredAnnotation(ConfigScopeProcessor.SCOPE)));
     }
 
     private static boolean isOfRequest(BeanInfo bean) {

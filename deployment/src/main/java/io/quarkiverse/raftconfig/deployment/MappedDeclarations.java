@@ -9,6 +9,8 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -69,6 +71,22 @@ final class MappedDeclarations {
         return mapping.constrained;
     }
 
+    /** By the name of each method of a mapping, the name of its property, or the prefix of its group. */
+    static SortedMap<String, String> prefixesByMethod(Class<?> type, String prefix) {
+        ConfigMappingInterface root = Generation.CURRENT.mapping(type);
+        SortedMap<String, String> prefixes = new TreeMap<>();
+        for (Property property : root.getProperties()) {
+            if (!property.isDefaultMethod()) {
+                prefixes.put(property.getMethod().getName(), joined(prefix, Naming.DEFAULT.in(root).name(property)));
+            }
+        }
+        return prefixes;
+    }
+
+    private static String joined(String path, String name) {
+        return name.isEmpty() ? path : path.isEmpty() ? name : path + "." + name;
+    }
+
     /** Of a class with {@code @ConfigProperties}, whose fields are the properties. */
     static List<Declaration> ofClass(Class<?> type, String prefix, ConstraintTexts constraints) {
         return new MappedDeclarations(type, false, false, constraints).read(prefix);
@@ -114,7 +132,7 @@ final class MappedDeclarations {
             Property read = property.isDefaultMethod() ? property.asDefaultMethod().getDefaultProperty() : property;
             String name = naming.name(property.isDefaultMethod() ? read : property);
             Member member = new Member(group.getInterfaceType(), property);
-            property(name.isEmpty() ? path : path.isEmpty() ? name : path + "." + name, read, false, member, naming);
+            property(joined(path, name), read, false, member, naming);
         }
     }
 

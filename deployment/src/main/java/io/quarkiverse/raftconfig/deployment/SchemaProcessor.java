@@ -42,23 +42,15 @@ public final class SchemaProcessor {
         ConstraintTexts constraints = new ConstraintTexts(index.getComputingIndex());
         List<Declaration> declarations = new ArrayList<>();
         List<MappingRoot> roots = new ArrayList<>();
-        LivePoints points = new LivePoints(beans.getContext().beans().collect(), staying, config.follows(Live.MAPPINGS));
+        LivePoints points = new LivePoints(beans.getContext().beans().collect(), staying, index.getComputingIndex(),
+                config.follows(Live.MAPPINGS));
         for (InjectionPointInfo point : beans.getContext().getInjectionPoints()) {
             declarations.addAll(new InjectedDeclarations(point, constraints, points).all());
         }
         for (ConfigMappingBuildItem mapping : mappings) {
             roots.add(new MappingRoot(mapping.getPrefix(), mapping.getConfigClass().getName(), false,
                     MappedDeclarations.constrained(mapping.getConfigClass(), mapping.getPrefix(), constraints)));
-            List<Boolean> following = beans.getContext().getInjectionPoints().stream()
-                    .filter(it -> LivePoints.injects(it, mapping.getConfigClass(), mapping.getPrefix()))
-                    .map(it -> points.followsMapping(it, mapping.getConfigClass(), mapping.getPrefix())).toList();
-            boolean live = following.contains(true) || LiveValueProcessor.livePoints(beans)
-                    .anyMatch(it -> it.value("mapping").asBoolean()
-                            && it.value("type").asString().equals(mapping.getConfigClass().getName())
-                            && it.value("name").asString().equals(mapping.getPrefix()));
-            boolean alsoKept = live && following.contains(false);
-            MappedDeclarations.ofMapping(mapping.getConfigClass(), mapping.getPrefix(), live, constraints)
-                    .forEach(it -> declarations.add(alsoKept ? it.with(Trait.ALSO_KEPT) : it));
+            declarations.addAll(declarationsOf(mapping, beans, points, constraints));
         }
         for (ConfigPropertiesBuildItem it : classes) {
             roots.add(new MappingRoot(it.getPrefix(), it.getConfigClass().getName(), true, List.of(it.getPrefix())));
@@ -85,5 +77,23 @@ public final class SchemaProcessor {
                 SchemaText.write(roots, declarations).getBytes(StandardCharsets.UTF_8)));
         images.produce(new NativeImageResourceBuildItem(SchemaText.RESOURCE));
         return new SchemaBuildItem(roots, declarations);
+    }
+
+    private static List<Declaration> declarationsOf(ConfigMappingBuildItem mapping, ValidationPhaseBuildItem beans,
+            LivePoints points, ConstraintTexts constraints) {
+        Class<?> type = mapping.getConfigClass();
+        String prefix = mapping.getPrefix();
+        List<InjectionPointInfo> injecting = beans.getContext().getInjectionPoints().stream()
+                .filter(it -> LivePoints.injects(it, type, prefix)).toList();
+        List<InjectionPointInfo> following = injecting.stream().filter(it -> points.followsMapping(it, type, prefix)).toList();
+        boolean isAskedFor = following.stream().anyMatch(points::isAskedFor) || LiveValueProcessor.livePoints(beans)
+                .anyMatch(it -> it.value("mapping").asBoolean() && it.value("type").asString().equals(type.getName())
+                        && it.value("name").asString().equals(prefix));
+        boolean live = isAskedFor || !following.isEmpty();
+        boolean isAlsoKept = live && (following.size() < injecting.size()
+                || following.stream().anyMatch(it -> points.isAskedFor(it) && points.isAlsoKept(it)));
+        return MappedDeclarations.ofMapping(type, prefix, live, constraints).stream()
+                .map(it -> isAlsoKept ? it.with(Trait.ALSO_KEPT) : it)
+                .map(it -> live && !isAskedFor ? it.with(Trait.MADE_LIVE) : it).toList();
     }
 }

@@ -101,13 +101,13 @@ class ArchitectureTest {
                         MICROPROFILE_CONFIG, VALIDATION,
                         "io.smallrye.common.net..", "org.pcollections..", "io.smallrye.common.expression..",
                         "io.quarkus.arc.impl..", "io.quarkus.runtime"));
-        arrows.put(".live", List.of(ROOT, ours("source"), ours("state"), ours("trial"), SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
+        arrows.put(".live", List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("state"), ours("trial"), SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                 MUTINY, "io.quarkus.arc..", "jakarta.."));
         arrows.put(".platform",
                 List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("live"), MUTINY, "io.quarkus.cache..",
                         SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                         "org.eclipse.microprofile.rest.client..", "org.eclipse.microprofile.faulttolerance..", "io.quarkus.arc",
-                        "jakarta..", "io.quarkus.scheduler..",
+                        "io.quarkus.arc.runtime", "jakarta..", "io.quarkus.scheduler..",
                         "com.cronutils..",
                         "io.quarkus.smallrye.faulttolerance..", "io.smallrye.faulttolerance..", "io.quarkus.agroal..",
                         "io.agroal.."));

@@ -1,34 +1,41 @@
 package io.quarkiverse.raftconfig.live;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.context.spi.Contextual;
 import jakarta.enterprise.context.spi.CreationalContext;
 
+import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.source.Inputs;
+import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.arc.InjectableContext;
+import io.smallrye.config.SmallRyeConfig;
 
 /**
  * The instances of {@link ConfigScoped} beans. One {@link Round} at a time replaces them in the background, and publishes all
@@ -42,6 +49,7 @@ public final class ConfigContext implements InjectableContext {
 
     private final Replaced replaced = new Replaced();
     private final StayingBeans staying = new StayingBeans();
+    private final Copies copies = new Copies(this);
     private final Map<Contextual<?>, Lock> firstCreations = new ConcurrentHashMap<>();
     /** How many threads run a round. Usually none does, and a call does not need {@link #OF_THREAD}. */
     private final AtomicInteger rounds = new AtomicInteger();
@@ -90,6 +98,46 @@ public final class ConfigContext implements InjectableContext {
         return config;
     }
 
+    Copies copies() {
+        return copies;
+    }
+
+    /**
+     * Calls code whose result may keep the values that it sees. See {@link Copies}.
+     *
+     * @param isDependent whether the result belongs to the bean that injects it
+     */
+    <T extends @Nullable Object> T copying(String place, boolean isDependent, Callable<T> code) throws Exception {
+        return isDependent && copies.isInFollowingCreation() ? code.call() : copies.by(place, code);
+    }
+
+    /**
+     * The configuration for an injection that must get the held values.
+     *
+     * @param into the member that gets the value
+     * @return null if the application's configuration has the right values for it
+     */
+    public @Nullable SmallRyeConfig heldConfig(Member into) {
+        RunningConfig running = config;
+        if (running == null) {
+            return null;
+        }
+        boolean lasts = running.held().lastIn(into);
+        Creation creation = creation();
+        if ((lasts || (creation != null && creation.isMadeLive))
+                && running.held().in(running.state().get()) instanceof ImaginedState held) {
+            // A creation sees the held values already, but not their names.
+            Inputs inputs = lasts || creation == null ? null : creation.inputs;
+            return inputs == null ? running.values().configWith(running.held().namesIn(held), held)
+                    : running.values().configWith(running.held().namesIn(inputs.state()), null);
+        }
+        return null;
+    }
+
+    void followSoon() {
+        var unused = catchUp.get();
+    }
+
     @Override
     @SuppressWarnings("unchecked")
     public <T> @Nullable T get(Contextual<T> bean) {
@@ -97,10 +145,10 @@ public final class ConfigContext implements InjectableContext {
             return staying.get(bean);
         }
         Round round = round();
-        if (round != null) {
-            return (T) round.instanceOf((InjectableBean<?>) bean);
+        Slot slot = round == null ? slots.get(bean) : round.slotOf((InjectableBean<?>) bean);
+        if (slot != null && copies.areMade() && slot.used() != null) {
+            copies.called(slot.used());
         }
-        Slot slot = slots.get(bean);
         return slot == null ? null : (T) slot.handOut();
     }
 
@@ -124,11 +172,11 @@ public final class ConfigContext implements InjectableContext {
         Lock lock = firstCreations.computeIfAbsent(bean, it -> new ReentrantLock());
         lock.lock();
         try {
-            if (get(bean) == null) {
+            if (round() != null ? get(bean) == null : used(bean).isEmpty()) {
                 Round round = Round.ofFirstInstance(bean, slots, config);
                 publish(round, run(round));
                 // A change may have come while the bean had no slot.
-                var unused = catchUp.get();
+                followSoon();
             }
         } finally {
             lock.unlock();
@@ -244,8 +292,12 @@ public final class ConfigContext implements InjectableContext {
         return slots.values().stream().flatMap(it -> Stream.ofNullable(it.used()));
     }
 
-    Stream<Inputs> inputs() {
-        return used().flatMap(it -> Stream.ofNullable(it.inputs));
+    Optional<Creation> used(Contextual<?> bean) {
+        return Optional.ofNullable(slots.getOrDefault(bean, Slot.EMPTY).used());
+    }
+
+    Stream<Inputs> inputs(Predicate<Creation> which) {
+        return used().filter(which).flatMap(it -> Stream.ofNullable(it.inputs));
     }
 
     Stream<Stale> stale() {

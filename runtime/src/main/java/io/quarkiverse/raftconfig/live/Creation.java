@@ -23,6 +23,8 @@ final class Creation {
     private static final AtomicLong ENDED = new AtomicLong();
 
     final InjectableBean<Object> bean;
+    /** Whether the bean follows only because of the setting {@code live}. */
+    final boolean isMadeLive;
     /** Null if the configuration was not complete yet. */
     final @Nullable Inputs inputs;
     /** The instances of this scope that it has called; empty for a bean that had none. */
@@ -32,15 +34,18 @@ final class Creation {
     private volatile @Nullable Object instance;
     private volatile @Nullable Throwable failure;
     private volatile long order;
+    /** For a mapping, by the name of a method, the prefix of the names that it returns. */
+    volatile Map<String, String> prefixes = Map.of();
     /** Set if the application has asked for a new instance. */
     volatile boolean isDiscarded;
     /** While a bean has an instance only because of a tried or temporary value, the creation that had failed before. */
     volatile @Nullable Creation failedBefore;
 
     @SuppressWarnings("unchecked")
-    Creation(InjectableBean<?> bean, @Nullable Inputs inputs) {
+    Creation(InjectableBean<?> bean, @Nullable RunningConfig config) {
         this.bean = (InjectableBean<Object>) bean;
-        this.inputs = inputs;
+        this.isMadeLive = isMadeLive(bean);
+        this.inputs = config == null ? null : config.newInputs(isMadeLive);
         this.calls = new Calls(isRestClient(bean) ? () -> ConfigContext.ofApplication().require(this.bean) : null);
         this.dependents = Arc.container().beanManager().createCreationalContext(this.bean);
     }
@@ -118,6 +123,10 @@ final class Creation {
     static boolean isRestClient(InjectableBean<?> bean) {
         return !isAnnotated(bean) && bean.getQualifiers().stream()
                 .anyMatch(it -> it.annotationType().getName().equals("org.eclipse.microprofile.rest.client.inject.RestClient"));
+    }
+
+    static boolean isMadeLive(InjectableBean<?> bean) {
+        return isMapping(bean) ? bean.getQualifiers().contains(LiveMappings.MADE_LIVE) : !isAnnotated(bean);
     }
 
     static boolean isMapping(InjectableBean<?> bean) {

@@ -5,7 +5,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.source.Inputs;
-import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.state.SeenState;
 
 /** A {@link LiveSetting}, with what it has read and used last. */
@@ -19,12 +18,12 @@ final class FollowedSetting<T> {
         this.setting = setting;
     }
 
-    synchronized void follow(RaftConfigSource source, SeenState state) {
+    synchronized void follow(RunningConfig config, SeenState state) {
         Inputs last = inputs;
         if (last != null && !last.differIn(state)) {
             return;
         }
-        Inputs now = new Inputs(source);
+        Inputs now = config.newInputs(true);
         try {
             T value = now.record(state, setting.reader());
             if (!Objects.equals(value, used)) {

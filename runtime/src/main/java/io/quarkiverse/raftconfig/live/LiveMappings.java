@@ -2,9 +2,14 @@ package io.quarkiverse.raftconfig.live;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.InjectionPoint;
@@ -20,14 +25,20 @@ import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.SyntheticCreationalContext;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.SmallRyeConfig;
+import io.smallrye.mutiny.unchecked.Unchecked;
 
 /** A mapping that follows is a {@link ConfigScoped} bean. So ArC generates its proxy, and it changes with the other beans. */
 public final class LiveMappings {
-    /** The parameters of the two synthetic beans. */
+    /** The parameters of the synthetic beans. */
     public static final String TYPE = "type";
     public static final String PREFIX = "prefix";
+    /** Pairs of the name of a method, and the prefix of the names that it returns. */
+    public static final String METHODS = "methods";
     /** Whether the mapping also follows in beans of other scopes. */
     public static final String EVERYWHERE = "everywhere";
+
+    static final Newest ASKED_FOR = new NewestLiteral(false);
+    static final Newest MADE_LIVE = new NewestLiteral(true);
 
     private LiveMappings() {
     }
@@ -36,18 +47,35 @@ public final class LiveMappings {
     @Qualifier
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Newest {
+        /** False for the bean that {@link ConfigScoped} classes get. The other one may keep the values of held names. */
+        boolean madeLive();
     }
 
     private static final class NewestLiteral extends AnnotationLiteral<Newest> implements Newest {
+        private final boolean madeLive;
+
+        NewestLiteral(boolean madeLive) {
+            this.madeLive = madeLive;
+        }
+
+        @Override
+        public boolean madeLive() {
+            return madeLive;
+        }
     }
 
     /** Creates an instance of that bean. */
     public static final class Current implements BeanCreator<Object> {
         @Override
         public Object create(SyntheticCreationalContext<Object> context) {
-            RunningConfig config = ConfigContext.ofApplication().config();
+            ConfigContext scope = ConfigContext.ofApplication();
+            Creation creation = Objects.requireNonNull(scope.creation());
+            String[] methods = (String[]) Objects.requireNonNull(context.getParams().get(METHODS));
+            creation.prefixes = IntStream.range(0, methods.length / 2).boxed()
+                    .collect(Collectors.toMap(i -> methods[2 * i], i -> methods[2 * i + 1]));
+            RunningConfig config = scope.config();
             return config == null ? fromStartup(type(context), prefix(context))
-                    : config.values().mapped(type(context), prefix(context));
+                    : config.mapped(type(context), prefix(context), creation);
         }
     }
 
@@ -65,11 +93,19 @@ public final class LiveMappings {
             Bean<?> into = point.getBean();
             Class<?> scope = into == null || ConfigContext.ofApplication().staying().has(into) ? null : into.getScope();
             boolean everywhere = Boolean.TRUE.equals(context.getParams().get(EVERYWHERE));
-            Object proxy = Arc.container().select(type, new NewestLiteral()).get();
-            if (ConfigContext.ofApplication().creation() != null
-                    && (scope == ConfigScoped.class || (scope == Dependent.class && !everywhere))) {
+            Creation creation = ConfigContext.ofApplication().creation();
+            boolean isAskedFor = creation != null && !creation.isMadeLive
+                    && (scope == ConfigScoped.class || scope == Dependent.class);
+            Object proxy = Arc.container().select(type, isAskedFor ? ASKED_FOR : MADE_LIVE).get();
+            if (creation != null && (scope == ConfigScoped.class || (scope == Dependent.class && !everywhere))) {
                 // The instance of this round, which never changes. The bean is created anew with the next one.
                 return ClientProxy.unwrap(proxy);
+            }
+            if (everywhere && scope != RequestScoped.class && point.getMember() instanceof Method method && Modifier.isPrivate(method.getModifiers())) {
+                // No interceptor sees what a private producer calls, so it counts as having read the whole mapping.
+                Unchecked.supplier(() -> ConfigContext.ofApplication().copying(
+                        method.getDeclaringClass().getName() + "#" + method.getName() + "()", scope == Dependent.class,
+                        () -> ClientProxy.unwrap(proxy))).get();
             }
             return everywhere || scope == ConfigScoped.class ? proxy : fromStartup(type, prefix(context));
         }

@@ -71,19 +71,26 @@ public class LiveUpdates implements LivePart {
         return Objects.requireNonNull(context.config());
     }
 
+    /** Called before all other observers of the start. */
+    public void startsOnThisThread() {
+        context.copies().startsOnThisThread();
+    }
+
     /**
      * Called before the application's own observers of the start.
      *
      * @param allMappings whether each injected mapping follows, and not only those of {@link ConfigScoped} beans
+     * @param hasSetting whether the application has the setting {@code live}
      */
-    public void begin(RunningConfig config, boolean allMappings) {
+    public void begin(RunningConfig config, boolean allMappings, boolean hasSetting) {
         context.use(config, this::catchUp);
         Arc.container().select(LiveExtension.class)
                 .forEach(part -> part.start().forEach(it -> settings.add(new FollowedSetting<>(it))));
         followSettings();
         // Replaces what was created before the configuration was complete.
         inRequest(() -> context.follow(null));
-        beans(it -> allMappings && Creation.isMapping(it)).forEach(context::createFirst);
+        beans(it -> allMappings && Creation.isMapping(it) && Creation.isMadeLive(it)).forEach(context::createFirst);
+        context.copies().begin(config, hasSetting);
     }
 
     /**
@@ -93,6 +100,7 @@ public class LiveUpdates implements LivePart {
      * @throws RuntimeException if a bean with the annotation can't be created
      */
     public void complete(boolean all) {
+        context.copies().startHasEnded();
         inRequest(() -> beans(Creation::isAnnotated).forEach(context::require));
         synchronized (this) {
             isFollowing = true;
@@ -139,7 +147,7 @@ public class LiveUpdates implements LivePart {
 
     private void followSettings() {
         SeenState state = config().newest();
-        settings.forEach(it -> it.follow(config().source(), state));
+        settings.forEach(it -> it.follow(config(), state));
     }
 
     private synchronized void beginRound() {
@@ -219,8 +227,13 @@ public class LiveUpdates implements LivePart {
 
     @Override
     public boolean follows(String name) {
-        return Stream.concat(context.inputs(), settings.stream().flatMap(it -> Stream.ofNullable(it.inputs())))
+        return Stream.concat(context.inputs(it -> true), settings.stream().flatMap(it -> Stream.ofNullable(it.inputs())))
                 .anyMatch(it -> it.include(name));
+    }
+
+    @Override
+    public boolean asksFor(String name) {
+        return context.inputs(it -> !it.isMadeLive).anyMatch(it -> it.include(name));
     }
 
     @Override

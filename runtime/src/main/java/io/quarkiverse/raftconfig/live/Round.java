@@ -107,18 +107,17 @@ final class Round {
         return List.copyOf(created);
     }
 
-    /** For a call by a bean that is being created. */
-    Object instanceOf(InjectableBean<?> bean) {
+    /** For a call by a bean that is being created. The slot has an instance. */
+    Slot slotOf(InjectableBean<?> bean) {
         Slot slot = resolve(bean);
         Creation caller = creation();
         if (caller != null) {
             caller.called.put(bean, Optional.ofNullable(slot.used()));
         }
-        Object instance = slot.handOut();
-        if (instance == null) {
+        if (slot.used() == null) {
             throw slot.missing();
         }
-        return instance;
+        return slot;
     }
 
     private Slot resolve(InjectableBean<?> bean) {
@@ -165,7 +164,7 @@ final class Round {
     }
 
     private Slot create(InjectableBean<?> bean, Slot last, boolean isRetry) {
-        Creation creation = new Creation(bean, config == null ? null : new Inputs(config.source()));
+        Creation creation = new Creation(bean, config);
         synchronized (this) {
             if (isGivenUp) {
                 throw new CancellationException();

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
+import io.smallrye.mutiny.unchecked.Unchecked;
 
 /**
  * The beans that have got the scope from the setting {@code live}, but own something that a new instance would lose. The build
@@ -91,7 +92,9 @@ public final class StayingBeans {
     }
 
     private static <T> T create(InjectableBean<T> bean, CreationalContext<T> dependents) {
-        return bean.create(dependents);
+        return Unchecked.supplier(
+                () -> ConfigContext.ofApplication().copying(bean.getBeanClass().getName(), false, () -> bean.create(dependents)))
+                .get();
     }
 
     /** The next call creates a new instance. */

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.util.List;
+import java.util.SortedSet;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,11 @@ record ApplicationChecks(Schema schema, PropertyUses uses, DeclaredValues values
     public @Nullable String whyUnused(String name) {
         if (uses.effect(name) != Effect.UNUSED) {
             return null;
+        }
+        SortedSet<String> early = uses.ignoredBy(name);
+        if (!early.isEmpty()) {
+            return "is only injected into " + early.first() + ", which is created before stored values are available. "
+                    + "Inject a Supplier there, or remove the property";
         }
         String nearest = uses.nearest(name);
         return "is not used by this application. "

@@ -1,8 +1,15 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Singleton;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.schema.Schema;
@@ -13,15 +20,19 @@ import io.quarkiverse.raftconfig.source.Forms;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.state.SeenState;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.ArcContainer;
+import io.quarkus.arc.InjectableBean;
 
 /**
  * The application builds its configuration, with the replicated properties as one source.
  *
  * @param view what the node has to show
  * @param values what the application sees of that
+ * @param earlyClasses the classes of the beans that exist already, such as the filters of Quarkus REST
  */
 record Booting(RunningNode node, Schema schema, ConfigRecipe recipe, ReadsInterceptor reads, ShownState view,
-        StartupValues values, RaftConfigSource source, StartAttempt attempt) implements StartPhase {
+        StartupValues values, RaftConfigSource source, StartAttempt attempt, Set<String> earlyClasses) implements StartPhase {
 
     /**
      * @param unlistedNames true for names that are hidden from the application
@@ -44,7 +55,18 @@ record Booting(RunningNode node, Schema schema, ConfigRecipe recipe, ReadsInterc
         if (!unlisted.isEmpty()) {
             RaftConfigLog.LOG.notMapped(node.id(), unlisted.size(), unlisted.get(0));
         }
-        return new Booting(node, schema, recipe, reads, view, values, source, new StartAttempt(node, first));
+        return new Booting(node, schema, recipe, reads, view, values, source, new StartAttempt(node, first),
+                classesOfExistingBeans());
+    }
+
+    private static Set<String> classesOfExistingBeans() {
+        ArcContainer container = Arc.container();
+        return container == null ? Set.of()
+                : Stream.of(Singleton.class, ApplicationScoped.class).map(container::getActiveContext)
+                        .flatMap(it -> it.getState().getContextualInstances().keySet().stream())
+                        .filter(it -> it.getKind() == InjectableBean.Kind.CLASS)
+                        .flatMap(it -> Stream.<Class<?>> iterate(it.getBeanClass(), Objects::nonNull, Class::getSuperclass))
+                        .map(Class::getName).collect(Collectors.toSet());
     }
 
     /** Calls {@code listener} on the notifier thread after each change that the application sees. */

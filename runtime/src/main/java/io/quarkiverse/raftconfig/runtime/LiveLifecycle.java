@@ -29,11 +29,15 @@ public class LiveLifecycle {
         this.updates = updates;
     }
 
+    void noteThread(@Observes @Priority(Integer.MIN_VALUE) StartupEvent event) {
+        updates.startsOnThisThread();
+    }
+
     /** After the scheduler has started. */
     void begin(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) StartupEvent event, RaftConfigBuildTimeConfig config) {
         RaftConfigHolder.ifRunning(node -> {
             Running application = node.application();
-            updates.begin(application.forBeans(), config.follows(Live.MAPPINGS));
+            updates.begin(application.forBeans(), config.follows(Live.MAPPINGS), config.live().isPresent());
             application.parts().add(updates);
         });
     }

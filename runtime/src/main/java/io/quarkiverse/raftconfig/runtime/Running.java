@@ -14,12 +14,15 @@ import io.quarkiverse.raftconfig.ports.Loop;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
+import io.quarkiverse.raftconfig.schema.HeldValues;
 import io.quarkiverse.raftconfig.schema.ImaginedConfig;
+import io.quarkiverse.raftconfig.schema.Keepers;
 import io.quarkiverse.raftconfig.schema.NextStart;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Readers;
 import io.quarkiverse.raftconfig.schema.Schema;
+import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.SeenReads;
 import io.quarkiverse.raftconfig.source.Shadows;
@@ -29,8 +32,8 @@ import io.quarkus.arc.InstanceHandle;
 import io.smallrye.config.SmallRyeConfig;
 
 /** The application can be asked about values: by writes on this node, by the HTTP API, and by other nodes. */
-record Running(Configured configured, PropertyUses uses, OldValues oldValues, Shadows shadows, ImaginedConfig imagined)
-        implements StartPhase {
+record Running(Configured configured, PropertyUses uses, Keepers keepers, OldValues oldValues, Shadows shadows,
+        ImaginedConfig imagined) implements StartPhase {
 
     static Running of(Configured configured) {
         Booting booting = configured.booting();
@@ -38,12 +41,14 @@ record Running(Configured configured, PropertyUses uses, OldValues oldValues, Sh
         SmallRyeConfig config = configured.config();
         NameRules names = booting.node().nameRules();
         SeenReads seen = booting.reads().reads();
-        PropertyUses uses = new PropertyUses(schema, seen,
-                new Readers(schema, config, booting.source(), seen, Running::extensions), names, config.getProfiles(),
-                configured.parts());
+        Readers readers = new Readers(schema, config, booting.source(), seen, Running::extensions);
+        Keepers keepers = new Keepers(schema, seen, readers, configured.parts(),
+                new Keepers.Start(booting.attempt().first().imagined(), booting.earlyClasses(),
+                        config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames()));
+        PropertyUses uses = new PropertyUses(schema, seen, readers, names, config.getProfiles(), configured.parts(), keepers);
         ImaginedConfig imagined = new ImaginedConfig(schema, config, booting.source(), booting.reads(), booting.recipe(),
                 configured.classes());
-        OldValues oldValues = new OldValues(schema, uses, seen, imagined, booting.attempt().first(), booting.values().state());
+        OldValues oldValues = new OldValues(schema, uses, keepers, seen, imagined, booting.values().state());
         Shadows shadows = new Shadows(config, booting.source(),
                 // Fault Tolerance is not live, and prefers its names in a fixed order.
                 name -> schema.effect(name) == Effect.LIVE ? names.namesOfSetting(name) : List.of());
@@ -51,7 +56,7 @@ record Running(Configured configured, PropertyUses uses, OldValues oldValues, Sh
         if (tie != null) {
             RaftConfigLog.LOG.sameOrdinal(String.valueOf(tie.source()), tie.ordinal(), tie.name());
         }
-        return new Running(configured, uses, oldValues, shadows, imagined);
+        return new Running(configured, uses, keepers, oldValues, shadows, imagined);
     }
 
     /** None if the application has stopped meanwhile. */
@@ -84,7 +89,9 @@ record Running(Configured configured, PropertyUses uses, OldValues oldValues, Sh
 
     /** What beans and settings need to follow changes. */
     RunningConfig forBeans() {
-        return new RunningConfig(booting().source(), booting().values().state(), configured.liveValues(), configured.classes());
+        return new RunningConfig(booting().source(), booting().values().state(), configured.liveValues(),
+                booting().reads().reads(), keepers, new HeldValues(booting().schema(), uses, keepers, imagined),
+                configured.classes());
     }
 
     /** From now on, other nodes can ask whether the application can use new values. */

@@ -56,6 +56,16 @@ public record Declaration(String name, ValueType type, boolean optional, boolean
         return traits.contains(trait);
     }
 
+    /** Whether it is live only because of the setting {@code live}. */
+    boolean isMadeLive() {
+        return live && (has(Trait.MADE_LIVE) || has(Trait.SETTING));
+    }
+
+    /** Whether it is an expression in the deployed configuration, and not a place in the code. */
+    boolean isExpression() {
+        return declaredIn.equals(CONFIGURATION);
+    }
+
     public String declaredBy() {
         return declaredIn + "#" + member;
     }

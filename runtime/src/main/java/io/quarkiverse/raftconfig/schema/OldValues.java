@@ -3,8 +3,6 @@ package io.quarkiverse.raftconfig.schema;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,12 +20,11 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.name.LogLevel;
 import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.source.SeenReads;
 import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.SeenState;
+import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.smallrye.config.ConfigValue;
 
 /**
@@ -38,6 +35,7 @@ public final class OldValues {
 
     private final Schema schema;
     private final PropertyUses uses;
+    private final Keepers keepers;
     private final SeenReads seen;
     private final ImaginedConfig config;
     private final ImaginedState atStart;
@@ -49,22 +47,24 @@ public final class OldValues {
     private final Map<String, List<ImaginedState>> created = new ConcurrentHashMap<>();
     private @Nullable SeenState last;
 
-    /**
-     * @param first the state that the application has read first
-     * @param state that it sees now
-     */
-    public OldValues(Schema schema, PropertyUses uses, SeenReads seen, ImaginedConfig config, SeenState first,
+    /** @param state that the application sees now */
+    public OldValues(Schema schema, PropertyUses uses, Keepers keepers, SeenReads seen, ImaginedConfig config,
             Supplier<SeenState> state) {
         this.schema = schema;
         this.uses = uses;
+        this.keepers = keepers;
         this.seen = seen;
         this.config = config;
-        this.atStart = first.imagined();
+        this.atStart = keepers.start().state();
         this.state = state;
     }
 
-    /** The classes whose beans keep what was injected into them. */
+    /** The classes whose beans keep the values of the time at which they are created. */
     public Set<String> keepingClasses() {
+        if (keepers.start().holdsNames()) {
+            // They get the values of the start.
+            return Set.of();
+        }
         return schema.declarations().stream().filter(it -> it.has(Trait.INJECTED) && !it.live()).map(Declaration::declaredIn)
                 .collect(Collectors.toSet());
     }
@@ -109,80 +109,61 @@ public final class OldValues {
      * @param names those that are wanted, without profiles
      */
     public SortedMap<String, SortedSet<String>> find(Predicate<String> names) {
-        Readers readers = uses.readers();
-        ImaginedState now = state.get().committed().seen().imagined();
+        ImaginedState now = after(List.of());
         SortedMap<String, SortedSet<String>> found = new TreeMap<>();
         for (String name : changed(now)) {
-            if (names.test(name) && LogLevel.category(name) == null) {
-                SortedSet<String> places = Stream.concat(Stream.of(name), readers.of(name).stream())
-                        .flatMap(reader -> places(name, reader, now, readers)).collect(Collectors.toCollection(TreeSet::new));
-                if (!places.isEmpty()) {
-                    found.put(name, places);
-                }
+            SortedSet<String> places = names.test(name) ? places(name, () -> now) : Collections.emptySortedSet();
+            if (!places.isEmpty()) {
+                found.put(name, places);
             }
         }
         return found;
     }
 
+    /** The stored properties that the application would see after {@code changes}. */
+    public ImaginedState after(List<Change> changes) {
+        return state.get().committed().after(changes);
+    }
+
+    /**
+     * The places that have another value of {@code name} than that in {@code stored}. May block.
+     *
+     * @param name without a profile
+     */
+    public SortedSet<String> places(String name, Supplier<ImaginedState> stored) {
+        uses.readers();
+        return keepers.of(name).stream().filter(it -> hasOtherValue(it, name, stored.get())).map(Keepers.Keeper::place)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     /** The names of which a place may have another value than that in {@code now}. */
     private Set<String> changed(ImaginedState now) {
-        Set<String> changed = new HashSet<>();
-        // By identity: to compare states would take long.
-        Set<ImaginedState> kept = Collections.newSetFromMap(new IdentityHashMap<>());
-        kept.add(atStart);
-        created.values().forEach(kept::addAll);
-        for (ImaginedState then : kept) {
-            addOthers(then, now, changed);
-            addOthers(now, then, changed);
-        }
+        Stream<ImaginedState> kept = Stream
+                .of(Stream.of(atStart), created.values().stream().flatMap(List::stream), keepers.copies().map(Copy::seen))
+                .flatMap(it -> it);
         // Code may have read a value that was written since, and has gone again.
-        seen.readFromStoreSinceStart().forEach(changed::add);
-        return changed;
+        return Stream.concat(now.differences(kept).stream().map(it -> Name.of(it).withoutProfile()),
+                seen.readFromStoreSinceStart()).collect(Collectors.toSet());
     }
 
-    private static void addOthers(ImaginedState one, ImaginedState other, Set<String> names) {
-        one.properties().forEach((name, property) -> {
-            if (!property.equals(other.find(name))) {
-                names.add(Name.of(name).withoutProfile());
-            }
-        });
-    }
-
-    /** Those that read {@code name} as {@code reader}, and have another value than that in {@code now}. */
-    private Stream<String> places(String name, String reader, ImaginedState now, Readers readers) {
-        String compared = NamePattern.isWild(reader) ? name : reader;
-        List<Declaration> declared = schema.declarationsOf(reader).stream()
-                .filter(it -> !it.declaredIn().equals(Declaration.CONFIGURATION)).toList();
-        if (declared.isEmpty() || declared.stream().allMatch(it -> it.has(Trait.LOOKED_UP))) {
-            return isReadOnce(reader) && differs(compared, atStart, true, now) ? readBy(reader, declared, readers)
-                    : Stream.empty();
+    private boolean hasOtherValue(Keepers.Keeper keeper, String name, ImaginedState now) {
+        String compared = NamePattern.isWild(keeper.reader()) ? name : keeper.reader();
+        Copy copy = keeper.copy();
+        Declaration place = keeper.declaration();
+        if (copy != null) {
+            return differs(compared, copy.seen(), false, now);
+        } else if (place == null) {
+            return differs(compared, atStart, true, now);
         }
-        int reads = seen.readsSinceStart(compared);
-        boolean hasLastRead = declared.stream().noneMatch(Declaration::live) && reads <= (declared.size() == 1 ? 1 : 0);
-        return declared.stream().filter(it -> !it.live() || it.has(Trait.ALSO_KEPT))
-                .filter(it -> statesOf(it).stream().anyMatch(then -> differs(compared, then, hasLastRead, now)))
-                .map(Declaration::declaredBy);
-    }
-
-    private boolean isReadOnce(String reader) {
-        return LogLevel.category(reader) != null
-                || ((seen.names().contains(reader) || reader.startsWith("quarkus.")) && uses.own(reader) != Effect.LIVE);
-    }
-
-    private static Stream<String> readBy(String reader, List<Declaration> declared, Readers readers) {
-        List<String> known = Stream.concat(declared.stream().map(Declaration::declaredBy),
-                readers.stepsReading(reader).stream().map(it -> it.step().owner())).toList();
-        return known.isEmpty() ? Stream.of("a read of " + PropertyName.printable(reader)) : known.stream();
+        List<Declaration> declared = schema.declarationsOf(keeper.reader()).stream().filter(it -> !it.isExpression()).toList();
+        boolean hasLastRead = !keepers.start().holdsNames() && declared.stream().noneMatch(Declaration::live)
+                && seen.readsSinceStart(compared) <= (declared.size() == 1 ? 1 : 0);
+        return statesOf(place).stream().anyMatch(then -> differs(compared, then, hasLastRead, now));
     }
 
     private List<ImaginedState> statesOf(Declaration place) {
         List<ImaginedState> ofBeans = place.mapped() || place.member().endsWith("()") ? null : created.get(place.declaredIn());
-        if (ofBeans != null) {
-            return ofBeans;
-        }
-        // What is read all the time belongs to beans that don't live long.
-        return !place.mapped() && !place.has(Trait.ALSO_KEPT) && uses.own(place.name()) == Effect.LIVE ? List.of()
-                : List.of(atStart);
+        return ofBeans == null ? List.of(atStart) : ofBeans;
     }
 
     /**

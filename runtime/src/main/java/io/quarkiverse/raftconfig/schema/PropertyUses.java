@@ -1,8 +1,12 @@
 package io.quarkiverse.raftconfig.schema;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -26,12 +30,14 @@ public final class PropertyUses {
     private final NameRules names;
     private final List<String> profiles;
     private final LiveParts parts;
+    private final Keepers keepers;
     /** Without declared names, and without those of Quarkus. */
     private volatile List<String> readAtStart = List.of();
 
     /** @param profiles that are active */
     public PropertyUses(Schema schema, SeenReads seen, Readers readers, NameRules names, List<String> profiles,
-            LiveParts parts) {
+            LiveParts parts, Keepers keepers) {
+        this.keepers = keepers;
         this.parts = parts;
         this.schema = schema;
         this.seen = seen;
@@ -60,7 +66,7 @@ public final class PropertyUses {
 
     /** With all reads so far. May block. */
     Readers readers() {
-        readers.refresh((reader, inputs) -> References.restrict(names, reader, inputs, !isKept(reader, own(reader))));
+        readers.refresh((reader, inputs) -> References.restrict(names, reader, inputs, !isKept(reader, own(reader, keepers.hold(reader)))));
         return readers;
     }
 
@@ -78,35 +84,69 @@ public final class PropertyUses {
 
     /** Whether the application may use {@code name}. Never blocks, so it may miss the very latest reads. */
     public boolean mayUse(String name) {
-        return known(name) != Effect.UNUSED;
+        return known(name) != Effect.UNUSED || !ignoredBy(name).isEmpty();
     }
 
     private Effect known(String name) {
         String plain = Name.of(name).withoutProfile();
-        Effect effect = own(plain);
+        boolean isHeld = keepers.hold(plain);
+        Effect effect = own(plain, isHeld);
         for (String reader : readers.of(plain)) {
             // Only a stored log level is applied at once, not what a deployed one refers to.
-            effect = sooner(effect, LogLevel.category(reader) != null ? Effect.RESTART : own(reader));
+            effect = sooner(effect, LogLevel.category(reader) != null ? Effect.RESTART : own(reader, isHeld));
         }
         return effect == Effect.UNUSED && (seen.haveOverflowed() || !readers.stepsReading(plain).isEmpty()) ? Effect.RESTART
                 : effect;
     }
 
-    /** By the reads of this very name. */
-    Effect own(String name) {
+    /**
+     * By the declarations and reads of this very name.
+     *
+     * @param isHeld whether only code that asks for new values gets them
+     */
+    private Effect own(String name, boolean isHeld) {
+        List<Declaration> places = schema.declarationsOf(name);
         Effect declared = schema.effect(name);
-        if (declared == Effect.LIVE || !seen.names().contains(name)) {
-            return declared;
-        } else if (declared == Effect.UNUSED && parts.follows(name)) {
-            // A declared name may only have been read by a bean of another scope, which was created on the way.
+        if (declared == Effect.LIVE && (!isHeld || places.isEmpty() || places.stream().anyMatch(PropertyUses::asks))) {
             return Effect.LIVE;
-        } else if (!readers.stepsReading(name).isEmpty()) {
-            // An extension reads it once for each method or job, and keeps it.
-            return Effect.RESTART;
+        } else if (keepers.isReadOften(name) || isReadByCreation(name, places, isHeld)) {
+            return Effect.LIVE;
+        } else if (!places.isEmpty()) {
+            return places.stream().allMatch(keepers::isEarly) ? Effect.UNUSED : Effect.RESTART;
         }
-        // An injection point is read once for each bean that has it, and there may be many.
-        boolean isInjected = schema.declarationsOf(name).stream().anyMatch(it -> it.has(Trait.INJECTED));
-        return seen.readsSinceStart(name) >= (isInjected ? SeenReads.MANY : SeenReads.SEVERAL) ? Effect.LIVE : Effect.RESTART;
+        return seen.names().contains(name) ? Effect.RESTART : declared;
+    }
+
+    private static boolean asks(Declaration place) {
+        return place.live() && !place.isMadeLive() && !place.isExpression();
+    }
+
+    /** Whether a bean or setting that follows has read {@code name} itself, or has looked up a bean that injects it. */
+    private boolean isReadByCreation(String name, List<Declaration> places, boolean isHeld) {
+        // Any other declared name may only have been read by a bean of another scope, which was created on the way.
+        boolean mayBeOwn = places.isEmpty() ? seen.names().contains(name) && !name.startsWith("quarkus.")
+                : places.stream().anyMatch(it -> it.has(Trait.LIFETIME_UNKNOWN));
+        String read = places.isEmpty() ? name : Schema.withoutWildcards(places.get(0).name());
+        return mayBeOwn && (isHeld ? parts.asksFor(read) : parts.follows(read));
+    }
+
+    /** When {@code place} sees a new value. May block. */
+    public Effect effect(Declaration place) {
+        readers();
+        if (place.live()) {
+            return !asks(place) && keepers.hold(place.name()) ? Effect.RESTART : Effect.LIVE;
+        }
+        return place.has(Trait.LIFETIME_UNKNOWN) && isReadByCreation(place.name(), List.of(place), keepers.hold(place.name()))
+                ? Effect.LIVE
+                : keepers.isEarly(place) ? Effect.UNUSED : Effect.RESTART;
+    }
+
+    /** The places that never get a stored value of {@code name}, because they are created before the node starts. */
+    public SortedSet<String> ignoredBy(String name) {
+        String plain = Name.of(name).withoutProfile();
+        return keepers.start().earlyClasses().isEmpty() ? Collections.emptySortedSet()
+                : Stream.concat(Stream.of(plain), readers.of(plain).stream()).flatMap(it -> schema.declarationsOf(it).stream())
+                        .filter(keepers::isEarly).map(Declaration::declaredBy).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Effect sooner(Effect one, Effect other) {
@@ -123,7 +163,9 @@ public final class PropertyUses {
 
     private boolean isKept(String name, Effect effect) {
         List<Declaration> places = schema.declarationsOf(name);
-        return effect == Effect.RESTART && schema.effect(name) == Effect.RESTART
+        Effect declared = schema.effect(name);
+        // A name that is declared live needs a restart only if it is held.
+        return effect != Effect.LIVE && declared != Effect.UNUSED
                 && (places.isEmpty() || !places.stream().allMatch(it -> it.has(Trait.LOOKED_UP)));
     }
 
@@ -140,7 +182,7 @@ public final class PropertyUses {
     public @Nullable String nearest(String name) {
         Name parsed = Name.of(name);
         String plain = parsed.withoutProfile();
-        String nearest = Typos.nearest(plain,
+        String nearest = !ignoredBy(name).isEmpty() ? null : Typos.nearest(plain,
                 Stream.concat(schema.declarations().stream().map(Declaration::name), readAtStart.stream()),
                 it -> !names.isProtected(it));
         return nearest == null ? null : name.substring(0, name.length() - plain.length()) + nearest;

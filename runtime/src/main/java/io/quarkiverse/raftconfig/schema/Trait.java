@@ -12,6 +12,10 @@ public enum Trait {
     SECRET,
     /** Of a live mapping or class that is also injected where it keeps its values. */
     ALSO_KEPT,
+    /** Live only because of the setting {@code live}: the code does not ask for new values. */
+    MADE_LIVE,
+    /** In a bean that may live for a moment or until the stop, such as a {@code @Dependent} one that is looked up. */
+    LIFETIME_UNKNOWN,
     /** Read at each lookup of a bean. Whether the application keeps that bean is not known. */
     LOOKED_UP,
     /** Of a setting of another extension that can be stored. All declarations at one place are names of one setting. */

@@ -22,7 +22,7 @@ public interface RaftConfigBuildTimeConfig {
     boolean enabled();
 
     /**
-     * What follows changes without a change of code: `all`, or a list of `beans`, `mappings`, `rest-clients`, `jobs`, `pools`,
+     * What follows changes without a change of code: `safe`, `all`, or a list of `beans`, `mappings`, `rest-clients`, `jobs`, `pools`,
      * `caches` and `fault-tolerance`. The settings of Quarkus that follow can then be stored. Those of Fault Tolerance can be
      * stored too, but need a restart.
      */
@@ -41,10 +41,16 @@ public interface RaftConfigBuildTimeConfig {
     Health health();
 
     default boolean follows(Live part) {
-        return live().filter(it -> it.contains(part) || it.contains(Live.ALL)).isPresent();
+        return live().filter(it -> it.contains(part) || it.contains(Live.ALL)).isPresent() || holdsNames();
+    }
+
+    default boolean holdsNames() {
+        return live().filter(it -> it.contains(Live.SAFE)).isPresent();
     }
 
     enum Live {
+        /** As `all`, but a property follows only if all places that have read it do. */
+        SAFE,
         /** Everything below. */
         ALL,
         /** Beans with plain `@ConfigProperty` fields or parameters, if they have no state that a new instance would lose. */

@@ -7,10 +7,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.state.ApplicationState;
+import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.SeenState;
 
 /**
@@ -20,17 +25,28 @@ import io.quarkiverse.raftconfig.state.SeenState;
  */
 public final class Inputs {
     private final RaftConfigSource source;
+    private final Function<SeenState, ApplicationState> view;
     private final Map<String, Optional<String>> values = new ConcurrentHashMap<>();
     /** By the name of a list, a map or a mapping, the stored names below it. */
     private final Map<String, Set<String>> elements = new ConcurrentHashMap<>();
+    private volatile @Nullable ImaginedState recorded;
 
-    public Inputs(RaftConfigSource source) {
+    /** @param view returns the values that the work gets while the application sees a state */
+    public Inputs(RaftConfigSource source, Function<SeenState, ApplicationState> view) {
         this.source = source;
+        this.view = view;
     }
 
     /** Calls {@code work} on this thread while the configuration shows {@code state}. Also records if it fails. */
     public <T> T record(SeenState state, Supplier<T> work) {
-        return source.recording(new Reading(state, null, this), work);
+        ApplicationState shown = view.apply(state);
+        recorded = shown instanceof ImaginedState imagined ? imagined : state.imagined();
+        return source.recording(new Reading(shown, null, this), work);
+    }
+
+    /** The values that the work has got. Only available after {@link #record}. */
+    public ImaginedState state() {
+        return Objects.requireNonNull(recorded);
     }
 
     void lookedUp(String name, ApplicationState state) {
@@ -51,10 +67,16 @@ public final class Inputs {
         return values.containsKey(name);
     }
 
+    /** Whether the work has asked for {@code name}, or for a list, map or mapping that can contain it. */
+    public boolean cover(String name) {
+        return include(name) || elements.keySet().stream().anyMatch(it -> !it.isEmpty() && Name.isBelow(it, name));
+    }
+
     /** Whether the work would read something else in {@code state}. */
     public boolean differIn(SeenState state) {
+        ApplicationState shown = view.apply(state);
         return values.entrySet().stream()
-                .anyMatch(it -> !Objects.equals(it.getValue().orElse(null), source.valueIn(state, it.getKey())))
+                .anyMatch(it -> !Objects.equals(it.getValue().orElse(null), source.valueIn(shown, it.getKey())))
                 || haveOtherElementsIn(state);
     }
 
@@ -69,7 +91,8 @@ public final class Inputs {
 
     /** Whether a list, a map or a mapping that the work has read has other names in {@code state}. */
     public boolean haveOtherElementsIn(SeenState state) {
-        return elements.entrySet().stream().anyMatch(it -> !it.getValue().equals(below(it.getKey(), state)));
+        ApplicationState shown = view.apply(state);
+        return elements.entrySet().stream().anyMatch(it -> !it.getValue().equals(below(it.getKey(), shown)));
     }
 
     private static Set<String> below(String parent, ApplicationState state) {

@@ -21,6 +21,11 @@ public interface LivePart {
      */
     boolean follows(String name);
 
+    /** As {@link #follows}, without what only the setting {@code live} has made follow. */
+    default boolean asksFor(String name) {
+        return follows(name);
+    }
+
     /** The places that keep earlier values, because they can't use the present ones. */
     Stream<StalePlace> stale();
 }

@@ -50,6 +50,11 @@ public final class LiveParts {
         return parts.stream().anyMatch(it -> it.follows(name));
     }
 
+    /** See {@link LivePart#asksFor}. */
+    public boolean asksFor(String name) {
+        return parts.stream().anyMatch(it -> it.asksFor(name));
+    }
+
     public List<StalePlace> stale() {
         return parts.stream().flatMap(it -> it.stale().sorted(Comparator.comparing(StalePlace::description))).toList();
     }

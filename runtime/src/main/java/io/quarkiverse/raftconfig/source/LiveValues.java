@@ -4,6 +4,7 @@ import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -11,9 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.smallrye.config.ConfigValidator;
+import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.inject.ConfigProducerUtil;
 
 /**
@@ -112,11 +116,29 @@ public final class LiveValues implements LivePart {
         return value;
     }
 
-    /** A new instance of a mapping, with the values that this thread sees. */
+    /** As the other method, with the names of the newest state. */
     public <T> T mapped(Class<T> type, String prefix) {
+        return mapped(type, prefix, config.getPropertyNames());
+    }
+
+    /** A new instance of a mapping, with {@code names} and the values that this thread sees. */
+    public <T> T mapped(Class<T> type, String prefix, Iterable<String> names) {
         dependOnNamesBelow(prefix);
-        ResolvedSource resolved = new ResolvedSource(config.getPropertyNames(), config::getConfigValue);
-        return recipe.applyTo(resolved.builder(application, validator), config).withMapping(type, prefix).build()
-                .getConfigMapping(type, prefix);
+        return builder(names, config::getConfigValue).withMapping(type, prefix).build().getConfigMapping(type, prefix);
+    }
+
+    /**
+     * A configuration that lists {@code names}, and converts values as the application does.
+     *
+     * @param shown the state of its values; null for the one that the reading thread sees
+     */
+    public SmallRyeConfig configWith(Iterable<String> names, @Nullable ImaginedState shown) {
+        return builder(names,
+                name -> shown == null ? config.getConfigValue(name) : source.showing(shown, () -> config.getConfigValue(name)))
+                .build();
+    }
+
+    private SmallRyeConfigBuilder builder(Iterable<String> names, Function<String, @Nullable ConfigValue> values) {
+        return recipe.applyTo(new ResolvedSource(names, values).builder(application, validator), config);
     }
 }

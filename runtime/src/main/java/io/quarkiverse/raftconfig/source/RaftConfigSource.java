@@ -147,7 +147,8 @@ public final class RaftConfigSource implements ConfigSource {
      */
     @Nullable
     String hiddenBy(String name) {
-        SeenState now = state.get();
+        Reading reading = READING.get();
+        ApplicationState now = reading == null ? state.get() : reading.state();
         Property property = now.find(name);
         Property winner = property == null ? null : inFrontOf(property, now);
         return winner == null ? null : winner.name();
@@ -238,6 +239,12 @@ public final class RaftConfigSource implements ConfigSource {
         return reading != null && !reading.isOfApplication();
     }
 
+    /** Whether the application reads on this thread, while its {@link Inputs} are recorded. */
+    static boolean isRecordingInputs() {
+        Reading reading = READING.get();
+        return reading != null && reading.isOfApplication();
+    }
+
     <T> T recording(Reading reading, Supplier<T> reader) {
         recordings.incrementAndGet();
         try {
@@ -249,8 +256,7 @@ public final class RaftConfigSource implements ConfigSource {
 
     /** Whether this thread records {@link Inputs}. Usually this takes one volatile read. */
     boolean isRecording() {
-        Reading reading = recordings.get() == 0 ? null : READING.get();
-        return reading != null && reading.isOfApplication();
+        return recordings.get() != 0 && isRecordingInputs();
     }
 
     /** This thread lists the names below {@code prefix}. SmallRye Config caches names, so no source can see that. */

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -40,6 +41,9 @@ public final class SeenReads {
     private volatile boolean overflowed;
     /** Null during the start. */
     private volatile @Nullable Runnable onNews;
+
+    private volatile Consumer<String> onRead = name -> {
+    };
 
     private static final class Seen {
         final AtomicInteger later = new AtomicInteger();
@@ -75,7 +79,12 @@ public final class SeenReads {
         its.lastHash = hash(value);
         its.lastWasStored = value != null && RaftConfigSource.NAME.equals(value.getConfigSourceName());
         Runnable listener = onNews;
-        int later = listener == null ? 0 : its.later.incrementAndGet();
+        // A bean that follows changes reads all its names again whenever one of them changes.
+        boolean isCounted = !RaftConfigSource.isRecordingInputs();
+        if (isCounted) {
+            onRead.accept(name);
+        }
+        int later = listener == null || !isCounted ? 0 : its.later.incrementAndGet();
         if (known == null || later == SEVERAL || later == MANY) {
             news.add(name);
             if (listener != null) {
@@ -95,6 +104,11 @@ public final class SeenReads {
 
     private static int hash(@Nullable ConfigValue value) {
         return Objects.hashCode(value == null ? null : value.getValue());
+    }
+
+    /** @param listener called by a reader with each name whose read is counted, and with those of the start */
+    public void onRead(Consumer<String> listener) {
+        onRead = listener;
     }
 
     /** @param listener called by a reader when {@link #nextNews} has one more name, so it must not block */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
 import io.smallrye.config.SecretKeys;
@@ -100,6 +101,11 @@ public final class Shadows {
         Winner winner = winner(replicated.name(), plainName);
         ConfigValue least = winner.is(replicated.name()) ? levels.hidden(replicated) : null;
         return least == null ? winner : winner(least);
+    }
+
+    /** As {@link #winner(Property, String)}, for a property that only {@code state} has. */
+    public Winner winnerIn(ImaginedState state, Property replicated, String plainName) {
+        return source.showing(state, () -> winner(replicated, plainName));
     }
 
     Winner winner(String replicatedName, String plainName) {

@@ -1,7 +1,13 @@
 package io.quarkiverse.raftconfig.state;
 
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -31,6 +37,25 @@ public record ImaginedState(TreePMap<String, Property> properties, long revision
                     : changed.plus(name, new Property(name, change.value(), next, next, 1, "", Instant.EPOCH, null));
         }
         return new ImaginedState(changed, next);
+    }
+
+    /** The names, with their profiles, whose properties are not the same in one of {@code others}. */
+    public Set<String> differences(Stream<ImaginedState> others) {
+        // By identity: to compare states would take long.
+        Set<Map<String, Property>> compared = Collections.newSetFromMap(new IdentityHashMap<>());
+        compared.add(properties);
+        Set<String> names = new HashSet<>();
+        others.map(ImaginedState::properties).filter(compared::add).forEach(other -> {
+            properties.values().stream().filter(it -> !it.equals(other.get(it.name()))).forEach(it -> names.add(it.name()));
+            other.keySet().stream().filter(name -> !properties.containsKey(name)).forEach(names::add);
+        });
+        return names;
+    }
+
+    /** With the property called {@code name} as {@code other} has it. */
+    public ImaginedState with(String name, ImaginedState other) {
+        Property property = other.find(name);
+        return new ImaginedState(property == null ? properties.minus(name) : properties.plus(name, property), revision);
     }
 
     /** Without values. */

@@ -51,6 +51,10 @@ public final class SeenState implements ApplicationState {
         return tried == null ? committed.after(List.of()) : tried;
     }
 
+    public boolean hasTrial() {
+        return tried != null;
+    }
+
     public Version version() {
         return version;
     }

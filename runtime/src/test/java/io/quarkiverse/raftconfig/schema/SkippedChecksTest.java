@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 
 import jakarta.validation.Validation;
 
@@ -79,10 +80,11 @@ class SkippedChecksTest {
 
     private NextStart of(ExtensionStart... extensions) {
         Schema schema = Schema.of(application);
-        PropertyUses uses = new PropertyUses(schema, reads.reads(),
-                new Readers(schema, config, source, reads.reads(), () -> List.of(extensions)),
-                new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of(),
-                new LiveParts(ClearState.EMPTY::seen, Runnable::run));
+        Readers readers = new Readers(schema, config, source, reads.reads(), () -> List.of(extensions));
+        LiveParts parts = new LiveParts(ClearState.EMPTY::seen, Runnable::run);
+        PropertyUses uses = new PropertyUses(schema, reads.reads(), readers,
+                new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of(), parts,
+                new Keepers(schema, reads.reads(), readers, parts, new Keepers.Start(ClearState.EMPTY.after(List.of()), Set.of(), false)));
         return new NextStart(schema, uses, new ImaginedConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application),
                 new DeclaredValues(schema, config, ConfigRecipe.PLAIN,
                         Validation.buildDefaultValidatorFactory().getValidator(),

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.schema.Effect;
+import io.quarkiverse.raftconfig.schema.Keepers;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Readers;
 import io.quarkiverse.raftconfig.schema.Schema;
@@ -27,8 +29,10 @@ class SeenReadsTest {
             .withInterceptors(interceptor, new FallbackConfigSourceInterceptor(Map.of("rate.new", "former"))).build();
     private final NameRules names = new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of("rate.*"), List.of("rate.*"));
     private final Schema schema = Schema.of(getClass().getClassLoader());
-    private final PropertyUses uses = new PropertyUses(schema, seen, new Readers(schema, config, source, seen, List::of), names,
-            config.getProfiles(), new LiveParts(ClearState.EMPTY::seen, Runnable::run));
+    private final Readers readers = new Readers(schema, config, source, seen, List::of);
+    private final LiveParts parts = new LiveParts(ClearState.EMPTY::seen, Runnable::run);
+    private final PropertyUses uses = new PropertyUses(schema, seen, readers, names, config.getProfiles(), parts,
+            new Keepers(schema, seen, readers, parts, new Keepers.Start(ClearState.EMPTY.after(List.of()), Set.of(), false)));
 
     @Test
     void whatTheStartAsksForNeedsARestartHoweverOftenItAsks() {

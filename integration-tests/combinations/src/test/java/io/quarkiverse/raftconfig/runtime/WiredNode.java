@@ -48,6 +48,7 @@ import io.quarkiverse.raftconfig.rest.http.WatchTimes;
 import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.ImaginedConfig;
+import io.quarkiverse.raftconfig.schema.Keepers;
 import io.quarkiverse.raftconfig.schema.NextStart;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
@@ -127,9 +128,11 @@ public final class WiredNode {
         Readers readers = new Readers(schema, config, source, reads.reads(), List::of);
         LiveParts parts = new LiveParts(shown::now, loop::execute,
                 new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY));
-        PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, List.of(PROFILE), parts);
+        Keepers keepers = new Keepers(schema, reads.reads(), readers, parts,
+                new Keepers.Start(shown.now().imagined(), Set.of(), false));
+        PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, List.of(PROFILE), parts, keepers);
         ImaginedConfig imagined = new ImaginedConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application);
-        OldValues oldValues = new OldValues(schema, uses, reads.reads(), imagined, shown.now(), shown::now);
+        OldValues oldValues = new OldValues(schema, uses, keepers, reads.reads(), imagined, shown::now);
         uses.startHasEnded(loop::execute);
         NextStart start = new NextStart(schema, uses, imagined, values, ConfigValidator.EMPTY);
         client = new ConfigClient(node, new WriteRules(WriteLimits.DEFAULTS, new Declared(values, start), encryption),

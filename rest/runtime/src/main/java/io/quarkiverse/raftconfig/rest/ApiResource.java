@@ -73,7 +73,7 @@ public class ApiResource {
             PropertyUses uses, OldValues oldValues, LiveParts parts, Shadows shadows, WatchTimes times,
             ConsoleSettings settings, DiskSpace disk,
             ExtensionVersion version) {
-        WriteResponses writeResponses = new WriteResponses(node, client, uses, shadows);
+        WriteResponses writeResponses = new WriteResponses(node, client, uses, oldValues, shadows);
         this.responder = new Responder(responses);
         this.reads = new PropertyReads(client);
         this.writes = new PropertyWrites(client, writeResponses);
@@ -86,7 +86,7 @@ public class ApiResource {
         this.spring = new SpringReads(responses, client, shadows);
         this.status = new StatusReads(node, declared, oldValues, parts, client, version, disk, settings);
         this.callers = new CallerReads();
-        this.schema = new SchemaReads(client, declared, values);
+        this.schema = new SchemaReads(client, declared, values, uses);
         this.effective = new EffectiveReads(node, client, uses, oldValues, shadows,
                 new OtherValues(declared, shadows, client, settings));
         this.backups = new Backups(responses, client, writeResponses);

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.MappingRoot;
+import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.schema.Trait;
 import io.smallrye.mutiny.Uni;
@@ -25,8 +26,10 @@ final class SchemaReads {
     private final NameRules names;
     private final Schema schema;
     private final DeclaredValues values;
+    private final PropertyUses uses;
 
-    SchemaReads(ConfigClient client, Schema schema, DeclaredValues values) {
+    SchemaReads(ConfigClient client, Schema schema, DeclaredValues values, PropertyUses uses) {
+        this.uses = uses;
         this.names = client.rules().names();
         this.schema = schema;
         this.values = values;
@@ -56,7 +59,7 @@ final class SchemaReads {
                 .put("type", declaration.type().toString())
                 .put("allowed", values.allowed(declaration))
                 .put("optional", declaration.optional())
-                .put("effect", declaration.effect().toString())
+                .put("effect", uses.effect(declaration).toString())
                 .put("declaredBy", declaration.declaredBy())
                 .put("secret", names.isSecret(declaration.name()));
         if (declaration.has(Trait.OTHER_NAME)) {

@@ -3,11 +3,15 @@ package io.quarkiverse.raftconfig.rest;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -28,6 +32,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.quarkiverse.raftconfig.state.Outcome;
@@ -43,24 +48,34 @@ import io.smallrye.mutiny.Uni;
  */
 final class WriteResponses {
     private final Node node;
-    private final PropertyUses uses;
+    private final EffectViews effects;
     private final WriteRules rules;
     private final NameRules names;
     private final Shadows shadows;
 
-    WriteResponses(Node node, ConfigClient client, PropertyUses uses, Shadows shadows) {
+    WriteResponses(Node node, ConfigClient client, PropertyUses uses, OldValues oldValues, Shadows shadows) {
         this.node = node;
-        this.uses = uses;
         this.rules = client.rules();
         this.names = rules.names();
         this.shadows = shadows;
+        this.effects = new EffectViews(uses, oldValues, shadows, names);
     }
 
-    /** The result of a write for one property. */
-    ObjectNode result(Outcome.Result result, long revision) {
+    /** The result of a write of one property. */
+    ObjectNode result(WriteRequest request, Outcome.Applied outcome) {
+        return result(request, outcome.results().get(0), outcome.revision(), effectsOf(outcome));
+    }
+
+    private EffectViews.OfWrite effectsOf(Outcome.Applied outcome) {
+        Map<String, @Nullable Property> values = new HashMap<>();
+        outcome.results().forEach(it -> values.put(it.name(), it.property()));
+        return effects.of(values);
+    }
+
+    private ObjectNode result(WriteRequest request, Outcome.Result result, long revision, EffectViews.OfWrite write) {
         Property property = result.property();
         ObjectNode view = withEffect(property == null ? Views.removal(result.name(), revision, result.existed())
-                : Views.property(property, names), result.name());
+                : Views.property(property, names), result.name(), write);
         VisibleState state = node.state().visible();
         PlannedChange planned = state.planOf(result.name());
         if (planned != null && planned.revision() == revision) {
@@ -69,23 +84,32 @@ final class WriteResponses {
         if (property == null) {
             return view;
         }
-        // After a dry run, or if another write followed, the configuration of this node does not have this property.
-        if (property.equals(state.find(property.name())) && shadows.reaches(property.revision())) {
-            Shadows.Winner winner = shadows.winner(property, Name.of(property.name()).withoutProfile());
-            if (winner.source() != null && !winner.is(property.name())) {
-                Views.addShadow(view, winner);
-            }
+        if (request.isDryRun()) {
+            write.addShadow(view, property);
+        } else if (property.equals(state.find(property.name())) && shadows.reaches(property.revision())) {
+            // If another write has followed, the configuration of this node does not have this property.
+            EffectViews.addShadow(view, property, shadows.winner(property, Name.of(property.name()).withoutProfile()));
         }
         return view;
     }
 
     void addChanges(ObjectNode view, Collection<PropertyChange> changes) {
+        Map<String, @Nullable Property> values = new HashMap<>();
+        changes.forEach(it -> values.put(it.name(), it.after()));
+        EffectViews.OfWrite write = effects.of(values);
         ArrayNode list = view.putArray("changes");
-        changes.forEach(it -> list.add(withEffect(Views.change(it, names), it.name())));
+        for (PropertyChange change : changes) {
+            ObjectNode changeView = withEffect(Views.change(change, names), change.name(), write);
+            Property property = change.after();
+            if (property != null) {
+                write.addShadow(changeView, property);
+            }
+            list.add(changeView);
+        }
     }
 
-    private ObjectNode withEffect(ObjectNode view, String name) {
-        EffectViews.add(view, name, uses);
+    private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write) {
+        write.add(view, name);
         if (names.needsApproval(name)) {
             view.put("needsApproval", true);
         }
@@ -98,7 +122,8 @@ final class WriteResponses {
         view.put("revision", outcome.revision());
         if (outcome.tellsAll()) {
             ArrayNode list = view.putArray("changes");
-            outcome.results().forEach(it -> list.add(result(it, outcome.revision())));
+            EffectViews.OfWrite write = effectsOf(outcome);
+            outcome.results().forEach(it -> list.add(result(request, it, outcome.revision(), write)));
         }
         return response(request, written, 200, outcome.revision(), view);
     }

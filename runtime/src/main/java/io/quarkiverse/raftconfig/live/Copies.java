@@ -1,0 +1,163 @@
+package io.quarkiverse.raftconfig.live;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.schema.Copy;
+import io.quarkiverse.raftconfig.source.Inputs;
+import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.SeenState;
+import io.quarkus.arc.ClientProxy;
+import io.quarkus.arc.InjectableBean;
+
+/**
+ * Notes what code has seen whose results last until a restart: the start of the application, and the code with
+ * {@link MayCopy}. Such code may keep the values of a mapping or bean that the setting {@code live} has made follow, so each of
+ * its calls becomes a {@link Copy}. Thread-safe.
+ */
+final class Copies {
+    private static final String START = "the start of the application";
+
+    private final ConfigContext context;
+    private final ThreadLocal<@Nullable Copier> copier = new ThreadLocal<>();
+    /** How many threads run such code, and one for the start. Usually none does, and a call needs only this. */
+    private final AtomicInteger copiers = new AtomicInteger(1);
+    private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+    private volatile boolean isStarting = true;
+    /** Null before the first observer of the start: until then, the application has no threads of its own. */
+    private volatile @Nullable Thread starter;
+    /** Null until the beans have instances whose inputs are known. */
+    private volatile @Nullable RunningConfig config;
+
+    /** @param during the creation that was in progress when the code began. What a later one calls is that one's input */
+    private record Copier(String place, @Nullable Creation during) {
+    }
+
+    /** @param prefix of the names that the call can return; empty for all that the bean has read */
+    private record Call(String place, InjectableBean<?> bean, String prefix) {
+    }
+
+    Copies(ConfigContext context) {
+        this.context = context;
+    }
+
+    void startsOnThisThread() {
+        starter = Thread.currentThread();
+    }
+
+    /**
+     * Hands over the calls so far, and from now on each new one.
+     *
+     * @param allReads whether it counts as a copy too if such code reads the configuration itself
+     */
+    void begin(RunningConfig running, boolean allReads) {
+        config = running;
+        calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, running)));
+        Map<String, String> lookedUp = running.keepers().placesOfUnknownLifetime();
+        running.reads().onRead(name -> {
+            String place = lookedUp.containsKey(name) ? lookedUp.get(name) : allReads && areMade() ? place() : null;
+            if (place != null) {
+                running.keepers().addRead(name, () -> copy(place, name::equals, running.state().get().imagined(), running));
+            }
+        });
+    }
+
+    void startHasEnded() {
+        isStarting = false;
+        copiers.decrementAndGet();
+    }
+
+    /** Calls {@code code} on this thread. What it calls is a copy of {@code place}. */
+    <T extends @Nullable Object> T by(String place, Callable<T> code) throws Exception {
+        Copier outer = copier.get();
+        copier.set(new Copier(place, context.creation()));
+        copiers.incrementAndGet();
+        try {
+            return code.call();
+        } finally {
+            copiers.decrementAndGet();
+            if (outer == null) {
+                copier.remove();
+            } else {
+                copier.set(outer);
+            }
+        }
+    }
+
+    /** Whether this thread creates a bean that follows, and no code whose result lasts has begun since. */
+    boolean isInFollowingCreation() {
+        return context.creation() != null && place() == null;
+    }
+
+    /** False if no thread runs such code. */
+    boolean areMade() {
+        return copiers.get() > 0;
+    }
+
+    /** This thread is about to call the instance of {@code used}. */
+    void called(Creation used) {
+        String place = place();
+        // What a REST client returns is data of another service, and not a value of a property.
+        if (place == null || !used.isMadeLive || Creation.isRestClient(used.bean)) {
+            return;
+        }
+        Call call = new Call(place, used.bean, used.prefixes.isEmpty() ? "" : prefixOfCalledMethod(used.prefixes));
+        RunningConfig running = calls.add(call) ? config : null;
+        if (running != null) {
+            add(call, used, false, running);
+            // The names are held now, and a round may have replaced that instance meanwhile.
+            context.followSoon();
+        }
+    }
+
+    private @Nullable String place() {
+        Creation during = context.creation();
+        Copier current = copier.get();
+        if (current != null && current.during == during) {
+            return current.place;
+        }
+        Thread thread = starter;
+        return isStarting && during == null && (thread == null || thread == Thread.currentThread()) ? START : null;
+    }
+
+    /** The scope is not asked for a method, but the proxy that asks it is on the stack. */
+    private static String prefixOfCalledMethod(Map<String, String> prefixes) {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.dropWhile(it -> !isOfProxy(it)).takeWhile(Copies::isOfProxy)
+                        .flatMap(it -> Stream.ofNullable(prefixes.get(it.getMethodName()))).findFirst().orElse(""));
+    }
+
+    private static boolean isOfProxy(StackWalker.StackFrame frame) {
+        return ClientProxy.class.isAssignableFrom(frame.getDeclaringClass());
+    }
+
+    /** @param isEarly whether the call went to an earlier instance, which had the values of the start */
+    private static void add(Call call, Creation used, boolean isEarly, RunningConfig running) {
+        List<Inputs> inputs = madeFrom(used).flatMap(it -> Stream.ofNullable(it.inputs)).toList();
+        ImaginedState seen = isEarly || used.inputs == null ? running.held().atStart() : used.inputs.state();
+        String place = Creation.isMapping(call.bean) ? call.place
+                : call.place + ", which has called " + Creation.describe(call.bean);
+        running.keepers().addCall(copy(place,
+                name -> Name.isBelow(call.prefix, name) && inputs.stream().anyMatch(it -> it.cover(name)), seen, running));
+    }
+
+    private static Stream<Creation> madeFrom(Creation creation) {
+        return Stream.concat(Stream.of(creation), creation.dependencies()
+                .filter(it -> it.isMadeLive && !Creation.isRestClient(it.bean)).flatMap(Copies::madeFrom));
+    }
+
+    private static Copy copy(String place, Predicate<String> names, ImaginedState seen, RunningConfig running) {
+        SeenState now = running.state().get();
+        // Other beans must not keep a tried value.
+        return new Copy(place, names, seen, now.hasTrial() ? now.committed().after(List.of()) : seen);
+    }
+}

@@ -1,0 +1,86 @@
+package io.quarkiverse.raftconfig.live;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Intercepted;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.util.Nonbinding;
+import jakarta.interceptor.AroundConstruct;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InterceptorBinding;
+import jakarta.interceptor.InvocationContext;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+
+/**
+ * The build adds it to methods whose results last: producers, methods with {@code @CacheResult}, and initializers. See
+ * {@link Copies}.
+ */
+@InterceptorBinding
+@Retention(RetentionPolicy.RUNTIME)
+public @interface MayCopy {
+    /** The code, for people. */
+    @Nonbinding
+    String place() default "";
+
+    /** Whether the result belongs to the bean that injects it. If that bean follows changes, so does the result. */
+    @Nonbinding
+    boolean dependent() default false;
+
+    /** The same for the constructor and the {@code @PostConstruct} methods of a class. It needs no subclass. */
+    @InterceptorBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface WhenCreated {
+    }
+
+    /** It runs last, so that it only sees the calls that a cache passes on. */
+    @MayCopy
+    @Interceptor
+    @Priority(Integer.MAX_VALUE)
+    class OfMethod {
+        @AroundInvoke
+        @Nullable
+        Object note(InvocationContext call) throws Exception {
+            MayCopy binding = call.getInterceptorBinding(MayCopy.class);
+            return ConfigContext.ofApplication().copying(binding.place(), binding.dependent(), call::proceed);
+        }
+    }
+
+    @WhenCreated
+    @Interceptor
+    @Priority(Integer.MAX_VALUE)
+    class OfCreation {
+        private final Bean<?> bean;
+
+        OfCreation(@Intercepted Bean<?> bean) {
+            this.bean = bean;
+        }
+
+        @AroundConstruct
+        void construct(InvocationContext call) throws Exception {
+            note(call);
+        }
+
+        @PostConstruct
+        void initialize(InvocationContext call) throws Exception {
+            note(call);
+        }
+
+        private void note(InvocationContext call) throws Exception {
+            if (bean.getScope() == RequestScoped.class || bean.getScope() == ConfigScoped.class) {
+                call.proceed();
+            } else {
+                ConfigContext.ofApplication().copying(bean.getBeanClass().getName(), bean.getScope() == Dependent.class,
+                        call::proceed);
+            }
+        }
+    }
+}

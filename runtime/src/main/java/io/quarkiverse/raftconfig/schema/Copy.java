@@ -1,0 +1,17 @@
+package io.quarkiverse.raftconfig.schema;
+
+import java.util.function.Predicate;
+
+import io.quarkiverse.raftconfig.state.ImaginedState;
+
+/**
+ * Code whose results last has seen values that follow changes, so it may keep them: for instance a producer that has called a
+ * mapping.
+ *
+ * @param place that code, for people
+ * @param names true for the names that it has seen, without profiles
+ * @param seen the state whose values it has seen
+ * @param stored the same, or the stored state of that time if it has seen values of a trial
+ */
+public record Copy(String place, Predicate<String> names, ImaginedState seen, ImaginedState stored) {
+}
