@@ -98,7 +98,11 @@ final class ImportText {
             notes.add("inactive profile");
         } else if (change.has("effect")) {
             String effect = change.path("effect").asText();
-            notes.add(effect.equals("restart") ? "after a restart" : effect);
+            boolean isPartly = effect.equals("live") && change.has("keptBy");
+            notes.add(effect.equals("restart") ? "after a restart" : isPartly ? "live, in part after a restart" : effect);
+        }
+        if (change.has("shadowedBy")) {
+            notes.add("overridden on this node");
         }
         if (change.has("didYouMean")) {
             notes.add("did you mean " + change.path("didYouMean").asText() + "?");

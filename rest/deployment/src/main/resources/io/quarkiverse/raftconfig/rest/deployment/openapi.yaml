@@ -2122,6 +2122,16 @@ components:
     RaftConfigDidYouMean:
       type: string
       description: With the effect `unused`, a similar name that the application reads; missing if there is none.
+    RaftConfigKeptBy:
+      type: array
+      items: {type: string}
+      description: In responses to writes, the places on this node that keep the old value until a restart; missing if there is none.
+    RaftConfigIgnoredBy:
+      type: array
+      items: {type: string}
+      description: >-
+        The places that get no stored value even after a restart, because they are created before the node starts; missing if there
+        is none.
     RaftConfigNeedsTrial:
       type: boolean
       description: '`true` in responses to writes if `names.trial` has the property, otherwise missing: a new value needs a trial.'
@@ -2234,10 +2244,12 @@ components:
           enum: [live, restart, unused]
           description: >-
             When the application uses a change: `live`, immediately; `restart`, after a restart; `unused`, as far as is known
-            never, because nothing declares the name and this instance has seen no read of it. For a planned change, from its time on.
-            Only in responses to writes and in effective properties.
+            never, because nothing declares the name and this instance has seen no read of it, or because of `ignoredBy`. For a planned
+            change, from its time on. Only in responses to writes and in effective properties.
         inactiveProfile: {$ref: '#/components/schemas/RaftConfigInactiveProfile'}
         didYouMean: {$ref: '#/components/schemas/RaftConfigDidYouMean'}
+        keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
+        ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
         shadowedBy:
@@ -2324,7 +2336,7 @@ components:
         type: {type: string, description: The Java type.}
         allowed: {type: string, description: Which values are allowed.}
         optional: {type: boolean, description: Whether an empty value is allowed.}
-        effect: {type: string, enum: [live, restart], description: When this injection point or mapping uses a change.}
+        effect: {type: string, enum: [live, restart, unused], description: When this injection point or mapping uses a change.}
         declaredBy:
           type: string
           description: >-
@@ -2461,6 +2473,8 @@ components:
         effect: {type: string, enum: [live, restart, unused], description: When the application uses the change.}
         inactiveProfile: {$ref: '#/components/schemas/RaftConfigInactiveProfile'}
         didYouMean: {$ref: '#/components/schemas/RaftConfigDidYouMean'}
+        keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
+        ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
         trial: {$ref: '#/components/schemas/RaftConfigTrialStep'}
@@ -2490,8 +2504,18 @@ components:
           description: When the application uses the change; only in responses to writes.
         inactiveProfile: {$ref: '#/components/schemas/RaftConfigInactiveProfile'}
         didYouMean: {$ref: '#/components/schemas/RaftConfigDidYouMean'}
+        keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
+        ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
+        shadowedBy:
+          type: object
+          description: In responses to writes, what the application on this node uses instead of the new value; missing if there is none.
+          required: [source, ordinal, name]
+          properties:
+            source: {type: string, description: The config source.}
+            ordinal: {type: integer}
+            name: {type: string, description: 'The property name in that source, including a profile.'}
     RaftConfigRevisionMade:
       type: object
       required: [revision, by, at, comment, changes]

@@ -247,9 +247,7 @@ export class PropertyView extends Part {
                       <dd>${allowed(declarations)}</dd>
                       ${properties.isUsed(name)
                           ? html`<dt>${t('takesEffect')}</dt>
-                                <dd>
-                                    ${t(declarations.some((it) => it.effect === 'live') ? 'effect.live' : 'effect.restart')}
-                                </dd>`
+                                <dd>${t(`effect.${soonestEffect(declarations)}`)}</dd>`
                           : nothing}
                       <dt>${t('declaredBy')}</dt>
                       <dd>
@@ -301,4 +299,10 @@ export class PropertyView extends Part {
 function readOnly(property) {
     return html`<p>${value(property.value, property.masked)}</p>
         <p class="muted">${t('readOnly')}</p>`;
+}
+
+/** @param {{ effect: string }[]} declarations */
+function soonestEffect(declarations) {
+    const effects = /** @type {const} */ (['live', 'restart']);
+    return effects.find((effect) => declarations.some((it) => it.effect === effect)) ?? 'unused';
 }

@@ -100,6 +100,7 @@ export const texts = {
         keepMine: 'Keep mine',
         'effect.live': 'The application uses a change at once.',
         'effect.restart': 'The application uses a change after a restart.',
+        'effect.unused': 'Never. The application reads the value before the store is available.',
         restartPending: {
             one: '{n} of {all} instances uses the old value until it restarts.',
             other: '{n} of {all} instances use the old value until they restart.',
@@ -487,6 +488,7 @@ export const texts = {
         keepMine: 'Meinen behalten',
         'effect.live': 'Die Anwendung verwendet eine Änderung sofort.',
         'effect.restart': 'Die Anwendung verwendet eine Änderung nach einem Neustart.',
+        'effect.unused': 'Nie. Die Anwendung liest den Wert, bevor der Speicher verfügbar ist.',
         restartPending: {
             one: '{n} von {all} Instanzen verwendet bis zu ihrem Neustart den alten Wert.',
             other: '{n} von {all} Instanzen verwenden bis zu ihrem Neustart den alten Wert.',
