@@ -160,6 +160,7 @@
                                         <exclude>**/RequiredTrialsTest.java</exclude>
                                         <exclude>**/RestClientSettingsTest.java</exclude>
                                         <exclude>**/PipelineImportsTest.java</exclude>
+                                        <exclude>**/RejectedValuesTest.java</exclude>
                                         <exclude>**/SpringApiTest.java</exclude>
                                         <exclude>**/StartupValuesTest.java</exclude>
                                         <exclude>**/TracesTest.java</exclude>

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * catch this class to handle them.
  */
 public abstract sealed class RaftConfigException extends RuntimeException
-        permits LimitExceeded, NoLeader, OutcomeUnknown, Refused, RevisionCompacted, RevisionMismatch, TrialFailed {
+        permits LimitExceeded, NoLeader, NotFollowed, OutcomeUnknown, Refused, RevisionCompacted, RevisionMismatch,
+        TrialFailed {
     private static final long serialVersionUID = 1L;
 
     RaftConfigException(String message, @Nullable Throwable cause) {

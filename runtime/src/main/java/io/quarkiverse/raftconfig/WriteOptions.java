@@ -25,10 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param leftOut the names of applications that don't take part in the trial
  * @param acceptsUnjudged whether a trial may succeed though the applications have done nothing with the new values, as
  *        {@link #acceptingUnjudged}
+ * @param awaitsBeans whether the write waits for the beans of this instance, as {@link #awaitingBeans}
  */
 public record WriteOptions(Expectation expectation, @Nullable String idempotencyKey, @Nullable String comment,
         @Nullable String by, Duration timeout, @Nullable Instant at, @Nullable Instant until,
-        @Nullable Duration trial, Set<String> leftOut, boolean acceptsUnjudged) {
+        @Nullable Duration trial, Set<String> leftOut, boolean acceptsUnjudged, boolean awaitsBeans) {
 
     /** No expectation, no key, no comment, five seconds. */
     public static final WriteOptions DEFAULTS = new WriteOptions(Expectation.none(), null, null, null, Duration.ofSeconds(5));
@@ -84,30 +85,37 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
         this(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut, false);
     }
 
+    /** The write does not wait for beans. */
+    public WriteOptions(Expectation expectation, @Nullable String idempotencyKey, @Nullable String comment, @Nullable String by,
+            Duration timeout, @Nullable Instant at, @Nullable Instant until, @Nullable Duration trial, Set<String> leftOut,
+            boolean acceptsUnjudged) {
+        this(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut, acceptsUnjudged, false);
+    }
+
     public WriteOptions withExpectation(Expectation expectation) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged);
+                acceptsUnjudged, awaitsBeans);
     }
 
     public WriteOptions withIdempotencyKey(String idempotencyKey) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged);
+                acceptsUnjudged, awaitsBeans);
     }
 
     public WriteOptions withComment(String comment) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged);
+                acceptsUnjudged, awaitsBeans);
     }
 
     /** Sets the author, for instance if a job makes a change that a user requested. */
     public WriteOptions withBy(String by) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged);
+                acceptsUnjudged, awaitsBeans);
     }
 
     public WriteOptions withTimeout(Duration timeout) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged);
+                acceptsUnjudged, awaitsBeans);
     }
 
     /**
@@ -117,7 +125,7 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
      */
     public WriteOptions withAt(Instant at) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged);
+                acceptsUnjudged, awaitsBeans);
     }
 
     /**
@@ -126,7 +134,7 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
      */
     public WriteOptions withUntil(Instant until) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged);
+                acceptsUnjudged, awaitsBeans);
     }
 
     /**
@@ -140,7 +148,7 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
      */
     public WriteOptions withTrial(Duration trial, String... leftOut) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial,
-                Set.copyOf(List.of(leftOut)), acceptsUnjudged);
+                Set.copyOf(List.of(leftOut)), acceptsUnjudged, awaitsBeans);
     }
 
     /**
@@ -149,7 +157,20 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
      * uses, such as those of a nightly job.
      */
     public WriteOptions acceptingUnjudged() {
-        return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut, true);
+        return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut, true,
+                awaitsBeans);
+    }
+
+    /**
+     * Lets the write return when the beans, settings and live values of this instance that follow changes use its values. If
+     * one of them rejects a value, or they take longer than the timeout once more, the write fails with {@link NotFollowed},
+     * though it was made.
+     * <p>
+     * It does not wait for beans during the start, or on a thread that creates a bean that follows changes.
+     */
+    public WriteOptions awaitingBeans() {
+        return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
+                acceptsUnjudged, true);
     }
 
     private static boolean isName(String name) {

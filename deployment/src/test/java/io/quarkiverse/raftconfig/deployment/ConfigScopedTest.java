@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
 
@@ -48,14 +49,18 @@ import io.quarkiverse.raftconfig.ConfigChanged;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.NotFollowed;
 import io.quarkiverse.raftconfig.OnProperty;
+import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
 import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkus.arc.ClientProxy;
+import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.Startup;
 import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
@@ -71,6 +76,8 @@ class ConfigScopedTest {
             .withApplicationRoot(jar -> jar.addAsServiceProvider(ConfigSource.class, OtherSource.class))
             .overrideConfigKey("pair.label", "${pair.word:plain} pair")
             .setAfterUndeployListener(() -> assertThat(System.clearProperty(LastCaller.RESULT)).isEqualTo("open"));
+
+    private static final WriteOptions AWAITING = WriteOptions.DEFAULTS.withTimeout(ONE_MINUTE).awaitingBeans();
 
     @Inject
     ConfigStore store;
@@ -353,6 +360,57 @@ class ConfigScopedTest {
         }
     }
 
+    @Test
+    void aWriteCanWaitForTheBeans() {
+        CompletableFuture<Property> write = CompletableFuture
+                .supplyAsync(() -> store.put("fragile.mode", "hang for a writer", AWAITING));
+        await().atMost(ONE_MINUTE).until(Fragile.GATE::hasQueuedThreads);
+        assertThat(write).isNotDone();
+
+        Fragile.GATE.release();
+
+        assertThat(write.thenApply(it -> fragile.mode()).join()).isEqualTo("hang for a writer");
+    }
+
+    @Test
+    void aWriteThatWaitsEndsWithItsTimeout() {
+        assertThatThrownBy(() -> store.put("fragile.mode", "hang too long", AWAITING.withTimeout(Duration.ofSeconds(2))))
+                .isInstanceOf(NotFollowed.class).hasMessageContaining("have not followed within");
+
+        Fragile.GATE.release();
+        updates.catchUp().join();
+    }
+
+    @Test
+    void aWriteThatWaitsNamesTheBeanThatHasRejectedIt() {
+        write("fragile.mode", "usable");
+
+        assertThatThrownBy(() -> store.apply(Changes.none().put("fragile.mode", "throw").put("produced.text", "too"), AWAITING))
+                .isInstanceOfSatisfying(NotFollowed.class, it -> assertThat(it.revision()).isEqualTo(store.snapshot().revision()))
+                .hasMessageContaining(Fragile.class.getName() + " can't use fragile.mode (").hasMessageNotContaining("throw");
+
+        // and a write of another name is not blamed for it, nor is the correction
+        store.put("produced.text", "unrelated", AWAITING);
+        store.delete("fragile.mode", AWAITING);
+        assertThat(fragile.mode()).isEqualTo("first");
+    }
+
+    @Test
+    void aBeanCanRejectAValueThatItHasGotFromAMapping() {
+        assertThatThrownBy(() -> store.put("terms.carrier", "nobody", AWAITING)).isInstanceOf(NotFollowed.class)
+                .hasMessageContaining(Shipper.class.getName() + " can't use terms.carrier");
+
+        store.delete("terms.carrier", AWAITING);
+    }
+
+    @Test
+    void aBeanThatWritesWhileItIsCreatedDoesNotWaitForItself() {
+        store.put("terms.carrier", "noted", AWAITING);
+
+        assertThat(store.get("shipper.note")).isPresent();
+        store.delete("terms.carrier", AWAITING);
+    }
+
     private void write(String name, String value) {
         write(Changes.none().put(name, value));
     }
@@ -514,6 +572,18 @@ class ConfigScopedTest {
         @PreDestroy
         void close() {
             CLOSED.add(address);
+        }
+    }
+
+    @ConfigScoped
+    @Unremovable
+    public static class Shipper {
+        Shipper(Terms terms, ConfigStore store) {
+            if (terms.carrier().equals("nobody")) {
+                throw new IllegalArgumentException();
+            } else if (terms.carrier().equals("noted")) {
+                store.put("shipper.note", "1", AWAITING);
+            }
         }
     }
 

@@ -92,10 +92,10 @@ class ArchitectureTest {
         arrows.put(".node.call", and(node, "node", "node.trial"));
         arrows.put(".write",
                 with(and(node, "name", "node", "node.call", "node.feed", "node.trial", "secrets", "follow", "trial"), MUTINY));
-        arrows.put(".client", with(and(node, "node", "node.call", "secrets", "write"), MUTINY));
+        arrows.put(".client", with(and(node, "node", "node.call", "secrets", "write", "source"), MUTINY));
         arrows.put(".source",
-                List.of(ROOT, ours("name"), ours("state"), ours("generation"), SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
-                        "jakarta.annotation.."));
+                List.of(ROOT, ours("name"), ours("state"), ours("ports"), ours("generation"), SMALLRYE_CONFIG,
+                        MICROPROFILE_CONFIG, "jakarta.annotation.."));
         arrows.put(".schema",
                 List.of(ROOT, ours("name"), ours("source"), ours("state"), ours("generation"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, VALIDATION,
@@ -302,6 +302,8 @@ class ArchitectureTest {
                 .anyMatch(it -> byName.matcher(it.getTarget().getFullName()).find()))
                 .map(type -> type.getEnclosingClass().orElse(type).getSimpleName()).distinct())
                 .containsExactlyInAnyOrder("Allowed", "CheckedTypes", "Constraints", "Conversion", "MappingGroup", "ValueType",
+                        // Quarkus registers the interfaces of REST clients.
+                        "Calls",
                         // Their build steps register these resources.
                         "Schema", "Console", "StayingBeans",
                         // LiveJobsProcessor registers these members.

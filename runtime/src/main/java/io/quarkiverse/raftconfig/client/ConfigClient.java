@@ -1,9 +1,12 @@
 package io.quarkiverse.raftconfig.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
@@ -14,6 +17,8 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.call.CallingThread;
 import io.quarkiverse.raftconfig.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
+import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.state.Backup;
 import io.quarkiverse.raftconfig.state.ClearState;
 import io.quarkiverse.raftconfig.state.PublishedState;
@@ -37,10 +42,17 @@ public final class ConfigClient {
     private final WriteRules rules;
     private final Writer writer;
     private final Watches watches;
+    private final LiveParts parts;
     private final Supplier<Executor> answers;
 
-    /** @param watchesMax the most watches that may be open at once */
+    /** For a node without an application that follows changes. */
     public ConfigClient(Node node, WriteRules rules, CallingThread thread, int watchesMax) {
+        this(node, rules, thread, watchesMax, new LiveParts(ClearState.EMPTY::seen, Runnable::run));
+    }
+
+    /** @param watchesMax the most watches that may be open at once */
+    public ConfigClient(Node node, WriteRules rules, CallingThread thread, int watchesMax, LiveParts parts) {
+        this.parts = parts;
         this.calls = new NodeCalls(node, thread);
         this.rules = rules;
         this.writer = new Writer(calls, rules);
@@ -50,6 +62,7 @@ public final class ConfigClient {
     }
 
     private ConfigClient(ConfigClient client, Executor answers) {
+        this.parts = client.parts;
         this.calls = client.calls;
         this.rules = client.rules;
         this.writer = client.writer;
@@ -77,6 +90,22 @@ public final class ConfigClient {
     /** As {@link Writer#write}. */
     public Uni<Written> write(Write write) {
         return writer.write(write, answers);
+    }
+
+    /**
+     * Waits until this node has applied {@code revision}, and its application has followed.
+     *
+     * @return the places that have rejected its values; empty if the timeout has expired, or the node stops
+     */
+    public Uni<Optional<List<RejectedValues>>> awaitApplication(long revision, Duration timeout) {
+        return uni(() -> calls.node().awaitRevision(revision, timeout.toMillis()).thenCompose(state -> parts.catchUpWith(revision))
+                .thenApply(Optional::of).exceptionally(failure -> Optional.empty()).toCompletableFuture()
+                .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    /** False if the application can't follow while this thread waits. */
+    boolean mayAwaitApplication() {
+        return !parts.needThisThread();
     }
 
     /** Who makes a change with these {@code options}. */

@@ -3,12 +3,15 @@ package io.quarkiverse.raftconfig.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.Comparison;
 import io.quarkiverse.raftconfig.ConfigSnapshot;
+import io.quarkiverse.raftconfig.NotFollowed;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
@@ -18,6 +21,7 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.state.ClearState;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.Transaction;
@@ -26,6 +30,7 @@ import io.quarkiverse.raftconfig.write.Schedule;
 import io.quarkiverse.raftconfig.write.Target;
 import io.quarkiverse.raftconfig.write.TrialBeforeWrite;
 import io.quarkiverse.raftconfig.write.Write;
+import io.quarkiverse.raftconfig.write.Written;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 
@@ -83,14 +88,36 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
     @Override
     public Uni<Long> rollback(long toRevision, String prefix, WriteOptions options) {
         Transaction rollback = ApiConversion.rollback(toRevision, options);
-        return client.by(options).flatMap(by -> client.write(write(Write.Kind.ROLLBACK, rollback.named(by), options)
+        Uni<Long> made = client.by(options).flatMap(by -> client.write(write(Write.Kind.ROLLBACK, rollback.named(by), options)
                 .about(new Target.EarlierRevision(toRevision, prefix)))).map(written -> written.rollback().revision());
+        return followed(made, Long::longValue, options);
     }
 
     private Uni<Outcome.Applied> write(Transaction transaction, WriteOptions options) {
-        return client.by(options).flatMap(by -> client.write(write(Write.Kind.CHANGE, transaction.named(by), options)
+        Uni<Written> made = client.by(options).flatMap(by -> client.write(write(Write.Kind.CHANGE, transaction.named(by), options)
                 .scheduled(Schedule.of(options.at(), options.until()))
-                .tried(trial != null ? trial : TrialBeforeWrite.of(options)))).map(written -> clear(written.applied()));
+                .tried(trial != null ? trial : TrialBeforeWrite.of(options))));
+        return followed(made.map(written -> clear(written.applied())), Outcome.Applied::revision, options);
+    }
+
+    /** See {@link WriteOptions#awaitingBeans}. */
+    private <T> Uni<T> followed(Uni<T> write, ToLongFunction<T> revision, WriteOptions options) {
+        return !options.awaitsBeans() ? write
+                : Uni.createFrom().deferred(() -> !client.mayAwaitApplication() ? write
+                        : write.call(result -> requireFollowed(revision.applyAsLong(result), options.timeout())));
+    }
+
+    private Uni<?> requireFollowed(long revision, Duration timeout) {
+        return client.awaitApplication(revision, timeout).invoke(answer -> {
+            String made = "revision " + revision + " was written, but ";
+            List<RejectedValues> rejected = answer
+                    .orElseThrow(() -> new NotFollowed(made + "the beans have not followed within " + timeout, revision));
+            if (!rejected.isEmpty()) {
+                throw new NotFollowed(made + rejected.stream()
+                        .map(it -> it.place() + " can't use " + String.join(", ", it.names()) + " (" + it.reason() + ")")
+                        .collect(Collectors.joining("; ")), revision);
+            }
+        });
     }
 
     private static Write write(Write.Kind kind, Transaction transaction, WriteOptions options) {

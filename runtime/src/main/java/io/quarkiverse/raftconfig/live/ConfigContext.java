@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.source.Inputs;
+import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkus.arc.Arc;
@@ -302,6 +303,10 @@ public final class ConfigContext implements InjectableContext {
 
     Stream<Stale> stale() {
         return slots.values().stream().flatMap(it -> Stream.ofNullable(it.stale()));
+    }
+
+    Stream<StalePlace> stalePlaces(SeenState state) {
+        return slots.values().stream().flatMap(it -> Stream.ofNullable(it.stalePlace(state)));
     }
 
     /** The bean that this thread creates now; null if there is none. */

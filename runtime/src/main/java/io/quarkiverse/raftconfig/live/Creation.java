@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.live;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -103,6 +104,12 @@ final class Creation {
     /** The instances that it was made from. */
     Stream<Creation> dependencies() {
         return called.values().stream().flatMap(Optional::stream);
+    }
+
+    /** What it has read, and the beans and mappings that it has called. */
+    List<Inputs> allInputs() {
+        return Stream.concat(Stream.ofNullable(inputs), dependencies().flatMap(it -> it.allInputs().stream())).distinct()
+                .toList();
     }
 
     void destroy() {

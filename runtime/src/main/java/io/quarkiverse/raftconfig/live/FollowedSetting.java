@@ -1,16 +1,20 @@
 package io.quarkiverse.raftconfig.live;
 
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.source.Inputs;
+import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkiverse.raftconfig.state.SeenState;
 
 /** A {@link LiveSetting}, with what it has read and used last. */
 final class FollowedSetting<T> {
     private final LiveSetting<T> setting;
     private volatile @Nullable Inputs inputs;
+    /** Those of {@link #used}. */
+    private volatile @Nullable Inputs usedInputs;
     private volatile @Nullable Stale stale;
     private @Nullable T used;
 
@@ -30,6 +34,7 @@ final class FollowedSetting<T> {
                 setting.applier().accept(value);
                 used = value;
             }
+            usedInputs = now;
             stale = null;
         } catch (RuntimeException e) {
             Stale failed = new Stale(setting.owner(), Stale.reason(e));
@@ -42,6 +47,13 @@ final class FollowedSetting<T> {
     @Nullable
     Inputs inputs() {
         return inputs;
+    }
+
+    @Nullable
+    StalePlace stalePlace(SeenState state) {
+        Stale failure = stale;
+        return failure == null ? null
+                : failure.place(Inputs.rejected(Stream.ofNullable(usedInputs).toList(), Stream.ofNullable(inputs).toList(), state));
     }
 
     @Nullable

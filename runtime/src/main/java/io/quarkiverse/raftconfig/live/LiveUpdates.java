@@ -238,7 +238,13 @@ public class LiveUpdates implements LivePart {
 
     @Override
     public Stream<StalePlace> stale() {
-        return failures().stream().map(it -> new StalePlace(it.toString(), this::follows));
+        SeenState state = config().state().get();
+        return Stream.concat(context.stalePlaces(state), settings.stream().flatMap(it -> Stream.ofNullable(it.stalePlace(state))));
+    }
+
+    @Override
+    public boolean needsThisThread() {
+        return context.creation() != null;
     }
 
     Set<Stale> failures() {

@@ -1,10 +1,16 @@
 package io.quarkiverse.raftconfig.live;
 
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.enterprise.inject.CreationException;
 
 import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.source.Inputs;
+import io.quarkiverse.raftconfig.source.StalePlace;
+import io.quarkiverse.raftconfig.state.SeenState;
 
 /**
  * What the scope has of one bean.
@@ -54,6 +60,19 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
     @Nullable
     Stale stale() {
         return used == null || failed == null ? null : failed.stale;
+    }
+
+    /**
+     * As {@link #stale}, but also for a bean without an instance that has read a stored value: it may be the cause. Not for
+     * such a REST client, whose values are checked when they are written: many have no address, and are never called.
+     */
+    @Nullable
+    StalePlace stalePlace(SeenState state) {
+        if (failed == null || (used == null && Creation.isRestClient(failed.creation.bean))) {
+            return null;
+        }
+        Set<String> rejected = Inputs.rejected(used == null ? List.of() : used.allInputs(), failed.creation.allInputs(), state);
+        return used == null && rejected.isEmpty() ? null : failed.stale.place(rejected);
     }
 
     /** What a call of a bean without an instance throws: the same as with another scope. */

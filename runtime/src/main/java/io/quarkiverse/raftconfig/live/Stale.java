@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkiverse.raftconfig.state.SeenState;
 
 /** A bean or setting that can't use the present values. It stays the same object as long as the same values fail. */
@@ -28,6 +29,11 @@ final class Stale {
         // The JDK's classes have a module: "at Integer.parseInt" would not help.
         return cause.getClass().getName() + Stream.of(cause.getStackTrace()).filter(it -> it.getModuleName() == null)
                 .findFirst().map(it -> " at " + it).orElse("");
+    }
+
+    /** @param rejected the names whose present values it does not use */
+    StalePlace place(Set<String> rejected) {
+        return new StalePlace(owner, reason, null, rejected::contains);
     }
 
     void log(SeenState state) {

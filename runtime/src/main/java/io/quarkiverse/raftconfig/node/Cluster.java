@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.node;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -15,6 +16,7 @@ import io.quarkiverse.raftconfig.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.ports.NodeStatus;
 import io.quarkiverse.raftconfig.ports.PeerRequest;
 import io.quarkiverse.raftconfig.ports.PeerResponse;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.state.Transaction;
 
@@ -64,11 +66,11 @@ public interface Cluster {
     CompletionStage<NodeStatus> confirmedStatus(long timeoutMillis);
 
     /**
-     * Waits until {@code revision} is visible on all members that are connected.
+     * Waits until {@code revision} is visible on all members that are connected, and their applications have followed.
      *
-     * @return by member, whether it was visible there before the timeout
+     * @return for each member that was done before the timeout, what its application has rejected
      */
-    CompletionStage<SortedMap<NodeId, Boolean>> awaitOnMembers(long revision, long timeoutMillis);
+    CompletionStage<SortedMap<NodeId, List<RejectedValues>>> awaitOnMembers(long revision, long timeoutMillis);
 
     /**
      * Delays the stop of this node while the cluster would lose its majority by it, because other voters are not connected. If

@@ -42,6 +42,7 @@ import io.quarkiverse.raftconfig.ports.PeerRequest;
 import io.quarkiverse.raftconfig.ports.PeerResponse;
 import io.quarkiverse.raftconfig.ports.PeerTransport;
 import io.quarkiverse.raftconfig.ports.RaftStore;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.ports.RequestFailure;
 import io.quarkiverse.raftconfig.ports.StoreDamagedException;
@@ -164,7 +165,7 @@ public final class RaftNode implements Node, Cluster {
     }
 
     @Override
-    public CompletionStage<SortedMap<NodeId, Boolean>> awaitOnMembers(long revision, long timeoutMillis) {
+    public CompletionStage<SortedMap<NodeId, List<RejectedValues>>> awaitOnMembers(long revision, long timeoutMillis) {
         return begin(reads, timeoutMillis, deadline -> requests.members().awaitOnMembers(revision, deadline));
     }
 
@@ -284,6 +285,7 @@ public final class RaftNode implements Node, Cluster {
     public void runs(Application application) {
         participant.runs(application);
         applications.runs(application);
+        requests.members().followWith(application::catchUpWith);
     }
 
     @Override

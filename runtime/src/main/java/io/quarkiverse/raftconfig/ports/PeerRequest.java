@@ -122,7 +122,10 @@ public sealed interface PeerRequest {
     record ReadIndex(long timeoutMillis) implements PeerRequest {
     }
 
-    /** Asks a member to answer when it shows this revision. */
+    /**
+     * Asks a member to answer when it shows this revision, and its application has followed. Earlier versions don't wait for
+     * the application.
+     */
     record AwaitRevision(long timeoutMillis, long revision) implements PeerRequest {
     }
 

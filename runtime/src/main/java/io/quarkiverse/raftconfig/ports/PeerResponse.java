@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.ports;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -44,6 +45,13 @@ public sealed interface PeerResponse {
 
     /** The state of this node differs from that of a majority: it needs a snapshot that ends at {@code index} or later. */
     record StateNeeded(long index) implements PeerResponse {
+    }
+
+    /**
+     * The answer to a {@link PeerRequest.AwaitRevision} in place of {@link Done}: the member shows the revision, but its
+     * application has rejected values of it. Earlier versions count this answer as lost.
+     */
+    record Rejected(List<RejectedValues> places) implements PeerResponse {
     }
 
     record Done() implements PeerResponse {

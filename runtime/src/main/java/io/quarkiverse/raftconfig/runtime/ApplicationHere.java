@@ -16,8 +16,10 @@ import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.node.call.CallingThread;
 import io.quarkiverse.raftconfig.node.trial.Application;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
+import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
@@ -32,7 +34,7 @@ import io.quarkus.arc.Arc;
  * @param judgement null if the application does not see new values
  */
 record ApplicationHere(Build build, PropertyUses uses, Set<String> profiles, NameRules names, ShownState state,
-        @Nullable SelfJudgement judgement) implements Application {
+        LiveParts parts, @Nullable SelfJudgement judgement) implements Application {
 
     /** Fails while the application starts. Validators of the application may block. */
     @Override
@@ -54,6 +56,11 @@ record ApplicationHere(Build build, PropertyUses uses, Set<String> profiles, Nam
     @Override
     public CompletionStage<Look> look(long now, Phase phase) {
         return judgement == null ? Application.super.look(now, phase) : judgement.look(now, phase);
+    }
+
+    @Override
+    public CompletableFuture<List<RejectedValues>> catchUpWith(long revision) {
+        return parts.catchUpWith(revision);
     }
 
     private List<Violation> problems(Transaction values, DeclaredValues declared) {

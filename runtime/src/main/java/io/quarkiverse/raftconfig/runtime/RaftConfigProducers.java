@@ -109,7 +109,8 @@ public class RaftConfigProducers {
         RunningNode running = RaftConfigHolder.running();
         Settings settings = running.settings();
         WriteRules rules = new WriteRules(settings.writeLimits(), checks, running.encryption());
-        ConfigClient client = new ConfigClient(node, rules, thread, settings.mapping().limits().watches());
+        ConfigClient client = new ConfigClient(node, rules, thread, settings.mapping().limits().watches(),
+                application().parts());
         running.usedBy(client);
         return client;
     }

@@ -101,7 +101,7 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, OldVal
         Build build = new Build(name(), booting.schema().fingerprint());
         node.onNotifier(() -> {
             node.node().runs(new ApplicationHere(build, uses, Set.copyOf(configured.config().getProfiles()), node.nameRules(),
-                    booting.view(), booting.values().areAll() ? new SelfJudgement(configured.liveValues()) : null));
+                    booting.view(), parts(), booting.values().areAll() ? new SelfJudgement(configured.liveValues()) : null));
             Loop.unlessStopped(() -> TypedSecrets.watch(node, booting.schema()));
         });
     }

@@ -11,6 +11,7 @@ import io.quarkiverse.raftconfig.state.SeenState;
 
 /** A live value. It is read again when a property that it depends on has changed. */
 final class Followed<T> implements LiveValue<T> {
+    private final String property;
     private final String description;
     private final RaftConfigSource source;
     private final Supplier<T> reader;
@@ -24,11 +25,13 @@ final class Followed<T> implements LiveValue<T> {
     /**
      * Reads it for the first time.
      *
+     * @param property its name, or the prefix of a mapping
      * @param description for operators
      * @param reader reads it from the application's configuration
      * @throws RuntimeException of {@code reader}: if there is no valid value yet
      */
-    Followed(String description, RaftConfigSource source, Supplier<T> reader, SeenState state) {
+    Followed(String property, String description, RaftConfigSource source, Supplier<T> reader, SeenState state) {
+        this.property = property;
         this.description = description;
         this.source = source;
         this.reader = reader;
@@ -70,7 +73,7 @@ final class Followed<T> implements LiveValue<T> {
             stale = null;
         } catch (Throwable e) {
             // Converters of applications may throw anything, and their messages may contain the value.
-            stale = new StalePlace(description, reading.changedSince(used)::contains);
+            stale = new StalePlace(description, e.getClass().getName(), property, reading.changedSince(used)::contains);
             List<String> changed = last.changed(state);
             RaftConfigLog.LOG.liveValueStale(description, state.revision(),
                     changed.isEmpty() ? "the names of properties" : String.join(", ", changed), e.getClass().getName());

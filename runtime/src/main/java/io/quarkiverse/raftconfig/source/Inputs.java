@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +80,31 @@ public final class Inputs {
         return values.entrySet().stream()
                 .anyMatch(it -> !Objects.equals(it.getValue().orElse(null), source.valueIn(shown, it.getKey())))
                 || haveOtherElementsIn(state);
+    }
+
+    /**
+     * The names, without profiles, whose values in {@code state} are not in use after a failure.
+     *
+     * @param used of the work whose result stays in use; empty if there is none
+     * @param failed of the work that has failed. It may have stopped before it has read all that has changed
+     */
+    public static Set<String> rejected(List<Inputs> used, List<Inputs> failed, SeenState state) {
+        Stream<String> newlyRead = failed.stream().flatMap(it -> it.values.entrySet().stream())
+                .filter(it -> it.getValue().isPresent()).map(Map.Entry::getKey)
+                .filter(name -> used.stream().noneMatch(it -> it.include(name)));
+        return Stream.concat(used.stream().flatMap(it -> it.changedIn(state)), newlyRead)
+                .map(it -> Name.of(it).withoutProfile()).collect(Collectors.toSet());
+    }
+
+    private Stream<String> changedIn(SeenState state) {
+        Stream<String> otherElements = elements.entrySet().stream().flatMap(parent -> {
+            Set<String> now = below(parent.getKey(), state);
+            return Stream.concat(now.stream(), parent.getValue().stream())
+                    .filter(it -> now.contains(it) != parent.getValue().contains(it));
+        });
+        return Stream.concat(otherElements, values.entrySet().stream()
+                .filter(it -> !Objects.equals(it.getValue().orElse(null), source.valueIn(state, it.getKey())))
+                .map(Map.Entry::getKey));
     }
 
     /** Whether the work has read a value that is only tried in {@code state}, or that has a planned end. */

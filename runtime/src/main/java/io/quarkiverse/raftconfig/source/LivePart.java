@@ -26,6 +26,11 @@ public interface LivePart {
         return follows(name);
     }
 
+    /** Whether {@link #follow} can't complete before the calling thread has gone on, because it creates a bean. */
+    default boolean needsThisThread() {
+        return false;
+    }
+
     /** The places that keep earlier values, because they can't use the present ones. */
     Stream<StalePlace> stale();
 }

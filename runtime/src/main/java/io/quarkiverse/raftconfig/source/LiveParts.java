@@ -1,12 +1,17 @@
 package io.quarkiverse.raftconfig.source;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
+import io.quarkiverse.raftconfig.state.ClearState;
 import io.quarkiverse.raftconfig.state.SeenState;
 
 /**
@@ -43,6 +48,36 @@ public final class LiveParts {
      */
     public CompletableFuture<Void> catchUp() {
         return CompletableFuture.supplyAsync(() -> follow(state.get()), notifier).thenCompose(followed -> followed);
+    }
+
+    /**
+     * As {@link #catchUp}, for a {@code revision} that this node has applied.
+     *
+     * @return the places that have rejected what it has changed
+     */
+    public CompletableFuture<List<RejectedValues>> catchUpWith(long revision) {
+        return catchUp().thenApply(followed -> {
+            List<StalePlace> stale = stale();
+            Collection<String> names = stale.isEmpty() ? List.of() : changedBy(revision);
+            return stale.stream().flatMap(it -> Stream.ofNullable(it.among(names))).toList();
+        });
+    }
+
+    /** All stored names, if the history does not have that revision. */
+    private Collection<String> changedBy(long revision) {
+        ClearState committed = state.get().committed();
+        if (revision == 0 || revision > committed.revision()) {
+            return List.of();
+        } else if (!committed.reaches(revision - 1)) {
+            return committed.table().properties().keySet();
+        }
+        return committed.revisionsAfter(revision - 1).stream().limit(1).flatMap(it -> it.changes().stream())
+                .map(PropertyChange::name).toList();
+    }
+
+    /** See {@link LivePart#needsThisThread}. */
+    public boolean needThisThread() {
+        return parts.stream().anyMatch(LivePart::needsThisThread);
     }
 
     /** See {@link LivePart#follows}. */

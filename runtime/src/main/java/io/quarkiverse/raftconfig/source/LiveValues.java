@@ -111,7 +111,7 @@ public final class LiveValues implements LivePart {
     private synchronized LiveValue<?> value(Key key, String description, Supplier<?> reader) {
         SeenState now = state.get();
         takeUpNames(now);
-        Followed<?> value = values.computeIfAbsent(key, it -> new Followed<>(description, source, reader, now));
+        Followed<?> value = values.computeIfAbsent(key, it -> new Followed<>(key.name, description, source, reader, now));
         value.follow(now);
         return value;
     }

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.ports.MembershipRequest;
 import io.quarkiverse.raftconfig.ports.PeerRequest;
 import io.quarkiverse.raftconfig.ports.PeerResponse;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.ports.RequestFailure;
 import io.quarkiverse.raftconfig.ports.TraceContext;
 import io.quarkiverse.raftconfig.ports.WantedMember;
@@ -112,7 +113,12 @@ final class PeerRequestCodec {
             .add(10, PeerResponse.StateNeeded.class, (out, it) -> out.i64(it.index()),
                     in -> new PeerResponse.StateNeeded(in.natural()))
             .add(11, PeerResponse.OfFollowers.class, (out, it) -> out.bytes(it.message()),
-                    in -> new PeerResponse.OfFollowers(in.bytes()));
+                    in -> new PeerResponse.OfFollowers(in.bytes()))
+            .add(12, PeerResponse.Rejected.class,
+                    (out, it) -> out.all(it.places(),
+                            (to, place) -> to.string(place.place()).string(place.reason()).all(place.names(), ByteWriter::string)),
+                    in -> new PeerResponse.Rejected(in.all(3 * Integer.BYTES, from -> new RejectedValues(from.string(),
+                            from.string(), from.all(Integer.BYTES, ByteReader::string)))));
 
     private PeerRequestCodec() {
     }

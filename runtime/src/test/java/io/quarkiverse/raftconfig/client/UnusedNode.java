@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.client;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -17,6 +18,7 @@ import io.quarkiverse.raftconfig.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.node.trial.Followers;
 import io.quarkiverse.raftconfig.ports.NodeStatus;
 import io.quarkiverse.raftconfig.ports.PeerRequest;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.state.Command;
 import io.quarkiverse.raftconfig.state.Outcome;
 
@@ -88,7 +90,7 @@ abstract class UnusedNode implements Node, Cluster {
     }
 
     @Override
-    public CompletionStage<SortedMap<NodeId, Boolean>> awaitOnMembers(long revision, long timeoutMillis) {
+    public CompletionStage<SortedMap<NodeId, List<RejectedValues>>> awaitOnMembers(long revision, long timeoutMillis) {
         throw new UnsupportedOperationException();
     }
 

@@ -2,16 +2,23 @@ package io.quarkiverse.raftconfig.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.core.Message;
 import io.quarkiverse.raftconfig.core.NodeId;
+import io.quarkiverse.raftconfig.follow.Build;
+import io.quarkiverse.raftconfig.node.trial.Application;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
+import io.quarkiverse.raftconfig.state.Transaction;
 
 /** On which members a revision is visible. */
 class RevisionOnMembersTest {
@@ -32,13 +39,13 @@ class RevisionOnMembersTest {
     @Test
     void aMemberThatIsBehindIsWaitedFor() {
         // given a caller that waits for all of them
-        CompletionStage<SortedMap<NodeId, Boolean>> seen = cluster.node(writer).awaitOnMembers(1, 5_000);
+        CompletionStage<SortedMap<NodeId, List<RejectedValues>>> seen = cluster.node(writer).awaitOnMembers(1, 5_000);
         cluster.time().passMillis(50);
         assertThat(seen.toCompletableFuture()).isNotDone();
 
         // when the last one has caught up, then all show it
         cluster.network().lose((to, what) -> false);
-        assertThat(cluster.get(seen)).isEqualTo(Map.of(leader, true, writer, true, other, true));
+        assertThat(cluster.get(seen)).isEqualTo(Map.of(leader, List.of(), writer, List.of(), other, List.of()));
         assertThat(cluster.value(other, "a")).isEqualTo("1");
     }
 
@@ -46,7 +53,7 @@ class RevisionOnMembersTest {
     void whoIsStillBehindWhenTheTimeIsOverIsTold() {
         long begunAt = cluster.time().nowMillis();
         assertThat(cluster.get(cluster.node(leader).awaitOnMembers(1, 300)))
-                .isEqualTo(Map.of(leader, true, writer, true, other, false));
+                .containsOnlyKeys(leader, writer);
         assertThat(cluster.time().nowMillis() - begunAt).isBetween(300L, 400L);
     }
 
@@ -56,7 +63,7 @@ class RevisionOnMembersTest {
         cluster.time().passMillis(10);
         long begunAt = cluster.time().nowMillis();
         assertThat(cluster.get(cluster.node(writer).awaitOnMembers(1, 5_000)))
-                .isEqualTo(Map.of(leader, true, writer, true, other, false));
+                .containsOnlyKeys(leader, writer);
         assertThat(cluster.time().nowMillis() - begunAt).isLessThan(100);
     }
 
@@ -64,6 +71,50 @@ class RevisionOnMembersTest {
     void aNodeThatIsCutOffTellsOfItselfOnly() {
         cluster.network().isolate(Set.of(writer));
         assertThat(cluster.get(cluster.node(writer).awaitOnMembers(1, 300)))
-                .isEqualTo(Map.of(leader, false, writer, true, other, false));
+                .containsOnlyKeys(writer);
+    }
+
+    @Test
+    void theApplicationOfEachMemberIsWaitedFor() {
+        // given an application that is still creating its beans
+        cluster.network().lose((to, what) -> false);
+        CompletableFuture<List<RejectedValues>> beans = new CompletableFuture<>();
+        cluster.node(other).runs(new WithBeans(beans));
+        CompletionStage<SortedMap<NodeId, List<RejectedValues>>> seen = cluster.node(writer).awaitOnMembers(1, 5_000);
+        cluster.time().passMillis(1_000);
+        assertThat(cluster.value(other, "a")).isEqualTo("1");
+        assertThat(seen.toCompletableFuture()).isNotDone();
+
+        // when one of them fails
+        List<RejectedValues> rejected = List.of(new RejectedValues("Bean", "Exception", List.of("a")));
+        beans.complete(rejected);
+
+        // then the writer learns that
+        assertThat(cluster.get(seen)).isEqualTo(Map.of(leader, List.of(), writer, List.of(), other, rejected));
+    }
+
+    @Test
+    void anApplicationThatHangsDoesNotHideTheOtherMembers() {
+        cluster.network().lose((to, what) -> false);
+        cluster.node(writer).runs(new WithBeans(new CompletableFuture<>()));
+
+        assertThat(cluster.get(cluster.node(writer).awaitOnMembers(1, 1_000))).containsOnlyKeys(leader, other);
+    }
+
+    private record WithBeans(CompletableFuture<List<RejectedValues>> beans) implements Application {
+        @Override
+        public Build build() {
+            return new Build("shop", "1");
+        }
+
+        @Override
+        public CompletionStage<List<Violation>> problems(Transaction values) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+
+        @Override
+        public CompletableFuture<List<RejectedValues>> catchUpWith(long revision) {
+            return beans;
+        }
     }
 }

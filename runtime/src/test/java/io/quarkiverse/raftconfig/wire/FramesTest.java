@@ -31,6 +31,7 @@ import io.quarkiverse.raftconfig.core.StorageId;
 import io.quarkiverse.raftconfig.ports.MembershipRequest;
 import io.quarkiverse.raftconfig.ports.PeerRequest;
 import io.quarkiverse.raftconfig.ports.PeerResponse;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.ports.RequestFailure;
 import io.quarkiverse.raftconfig.ports.TraceContext;
 import io.quarkiverse.raftconfig.ports.WantedMember;
@@ -260,11 +261,13 @@ class FramesTest {
         response(new PeerResponse.OfFollowers(bytes), "01 0b 00000006 00000002 0a0b");
         response(new PeerResponse.MembershipChanged(7), "01 06 00000008 0000000000000007");
         response(new PeerResponse.Done(), "01 07 00000000");
+        response(new PeerResponse.Rejected(List.of(new RejectedValues("p", "r", List.of("n")))),
+                "01 0c 00000017 00000001 00000001 70 00000001 72 00000001 00000001 6e");
         response(new PeerResponse.ProposalApplied(7, bytes), "01 01 0000000e 0000000000000007 00000002 0a0b");
         response(new PeerResponse.ReadIndex(7), "01 02 00000008 0000000000000007");
         response(new PeerResponse.Failed(RequestFailure.STORE_FULL, "ab"), "01 03 00000007 03 00000002 6162");
         assertThat(types(PeerRequest.class)).hasSize(14);
-        assertThat(PeerResponse.class.getPermittedSubclasses()).hasSize(11);
+        assertThat(PeerResponse.class.getPermittedSubclasses()).hasSize(12);
         for (RequestFailure kind : RequestFailure.values()) {
             PeerResponse failed = new PeerResponse.Failed(kind, "");
             assertThat(PeerRequestCodec.readResponse(new ByteReader(encode(failed)))).isEqualTo(failed);

@@ -142,7 +142,7 @@ public final class WiredNode {
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true), new DiskSpace(null),
                 new ExtensionVersion("test"));
         node.runs(new InTrials(new ApplicationHere(new Build(deployment.name(), schema.fingerprint()), uses, Set.of(PROFILE),
-                names, shown, null), schema, values, config));
+                names, shown, parts, null), schema, values, config));
         makePlannedChanges();
     }
 

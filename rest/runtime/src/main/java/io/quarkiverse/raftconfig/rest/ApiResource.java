@@ -87,7 +87,7 @@ public class ApiResource {
         this.status = new StatusReads(node, declared, oldValues, parts, client, version, disk, settings);
         this.callers = new CallerReads();
         this.schema = new SchemaReads(client, declared, values, uses);
-        this.effective = new EffectiveReads(node, client, uses, oldValues, shadows,
+        this.effective = new EffectiveReads(node, client, uses, oldValues, parts, shadows,
                 new OtherValues(declared, shadows, client, settings));
         this.backups = new Backups(responses, client, writeResponses);
         this.members = new Members(node);

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.rest;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -31,7 +32,9 @@ import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
+import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.Shadows;
+import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.VisibleState;
 import io.smallrye.mutiny.Uni;
@@ -49,15 +52,17 @@ final class EffectiveReads {
     private final NameRules names;
     private final PropertyUses uses;
     private final OldValues oldValues;
+    private final LiveParts parts;
     private final Shadows shadows;
     private final OtherValues others;
 
-    EffectiveReads(Node node, ConfigClient client, PropertyUses uses, OldValues oldValues, Shadows shadows,
+    EffectiveReads(Node node, ConfigClient client, PropertyUses uses, OldValues oldValues, LiveParts parts, Shadows shadows,
             OtherValues others) {
         this.node = node;
         this.names = client.rules().names();
         this.uses = uses;
         this.oldValues = oldValues;
+        this.parts = parts;
         this.shadows = shadows;
         this.others = others;
     }
@@ -85,6 +90,7 @@ final class EffectiveReads {
         state.table().page(request.prefix(), request.after(), request.limit() + 1).forEach(it -> properties.put(it.name(), it));
         SortedSet<String> all = others.names(request.prefix(), request.after());
         all.addAll(properties.keySet());
+        List<StalePlace> stale = parts.stale();
         long bytes = 0;
         String last = "";
         for (String name : all) {
@@ -93,12 +99,13 @@ final class EffectiveReads {
             }
             Property property = properties.get(name);
             if (property != null) {
-                stored.add(view(property, request.environment()));
+                stored.add(view(property, request.environment(), stale));
                 bytes += PublishedState.sizeBytes(property);
             } else {
-                ObjectNode its = others.view(name, request.environment());
-                declared.add(its);
-                bytes += name.length() + its.path("value").asText().length();
+                ObjectNode other = others.view(name, request.environment());
+                addRejections(other, name, stale);
+                declared.add(other);
+                bytes += name.length() + other.path("value").asText().length();
             }
             last = name;
         }
@@ -125,7 +132,7 @@ final class EffectiveReads {
         return view;
     }
 
-    private ObjectNode view(Property property, boolean environment) {
+    private ObjectNode view(Property property, boolean environment, List<StalePlace> stale) {
         String name = property.name();
         Shadows.Winner winner = shadows.winner(property, Name.of(name).withoutProfile());
         boolean tried = shadows.isTried(name);
@@ -133,6 +140,9 @@ final class EffectiveReads {
         ObjectNode view = EffectViews.add(Views.property(property, names), name, uses)
                 .put("effective", effective)
                 .put("protected", names.isProtected(name));
+        if (effective && addRejections(view, name, stale)) {
+            view.put("effective", false);
+        }
         if (tried) {
             view.put("tried", true);
         }
@@ -145,5 +155,12 @@ final class EffectiveReads {
             others.add((ObjectNode) view.get("shadowedBy"), Name.of(winner.name()).withoutProfile(), environment);
         }
         return view;
+    }
+
+    /** Returns whether a place has rejected the present value of {@code name}. */
+    private static boolean addRejections(ObjectNode view, String name, List<StalePlace> stale) {
+        stale.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
+                .forEach(it -> view.withArray("rejectedBy").addObject().put("place", it.place()).put("reason", it.reason()));
+        return view.has("rejectedBy");
     }
 }

@@ -1,9 +1,9 @@
 package io.quarkiverse.raftconfig.rest;
 
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -20,13 +20,17 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.client.ConfigClient;
+import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.ReplicaId;
 import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.node.Cluster;
 import io.quarkiverse.raftconfig.node.Node;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
@@ -44,10 +48,11 @@ import io.smallrye.mutiny.Uni;
 
 /**
  * Builds the responses to writes. They show when the application uses each change, what overrides the property on this node,
- * which other applications could not check the values and, with {@code await=applied}, which members have applied the write.
+ * which other applications could not check the values and, with {@code await=applied}, which members use the write.
  */
 final class WriteResponses {
     private final Node node;
+    private final ConfigClient client;
     private final EffectViews effects;
     private final WriteRules rules;
     private final NameRules names;
@@ -55,6 +60,7 @@ final class WriteResponses {
 
     WriteResponses(Node node, ConfigClient client, PropertyUses uses, OldValues oldValues, Shadows shadows) {
         this.node = node;
+        this.client = client;
         this.rules = client.rules();
         this.names = rules.names();
         this.shadows = shadows;
@@ -159,15 +165,17 @@ final class WriteResponses {
             return Uni.createFrom().item(Responses.ok(view.put("dryRun", true)));
         }
         boolean isLater = request.schedule().isLater();
-        return (request.awaitsMembers() ? withAll(view, revision, request.timeLeft()) : Uni.createFrom().item(view))
+        return (request.awaitsMembers() ? withAll(view, revision, request) : Uni.createFrom().item(view))
                 .map(it -> Response.status(isLater ? 202 : status).type(MediaTypes.JSON).entity(Json.bytes(it))
                         .header("ETag", isLater ? null : ETags.of(revision)));
     }
 
     /** Adds the members, and the followers if there are any. Waits for both at the same time. */
-    private Uni<ObjectNode> withAll(ObjectNode view, long revision, Duration timeLeft) {
-        CompletionStage<Reply.Awaited> followers = node.awaitOnFollowers(revision, timeLeft.toMillis());
-        return withMembers(view, revision, timeLeft).flatMap(it -> Responses.onWorker(() -> followers))
+    private Uni<ObjectNode> withAll(ObjectNode view, long revision, WriteRequest request) {
+        CompletionStage<Reply.Awaited> followers = node.awaitOnFollowers(revision, request.timeLeft().toMillis());
+        Cluster cluster = node.cluster();
+        return (cluster == null ? withThisFollower(view, revision, request) : withMembers(view, revision, request, cluster))
+                .flatMap(it -> Responses.onWorker(() -> followers))
                 .map(it -> {
                     if (it.followers() > 0) {
                         view.putObject("followers").put("count", it.followers()).put("behind", it.behind())
@@ -178,19 +186,42 @@ final class WriteResponses {
     }
 
     /** If the members can't be asked, the response lists them as not yet done, because the write itself has succeeded. */
-    private Uni<ObjectNode> withMembers(ObjectNode view, long revision, Duration timeLeft) {
-        Cluster cluster = node.cluster();
-        if (cluster == null) {
-            return Uni.createFrom().item(view); // It knows no members.
-        }
-        return Responses.onWorker(() -> cluster.awaitOnMembers(revision, timeLeft.toMillis()))
+    private Uni<ObjectNode> withMembers(ObjectNode view, long revision, WriteRequest request, Cluster cluster) {
+        return Responses.onWorker(() -> cluster.awaitOnMembers(revision, request.timeLeft().toMillis()))
                 .onFailure(RequestFailedException.class).recoverWithItem(Collections::emptySortedMap)
-                .map(seen -> {
+                .map(answers -> {
                     ArrayNode appliedOn = view.putArray("appliedOn");
                     ArrayNode notYetOn = view.putArray("notYetOn");
-                    node.status().membership().replicas().stream().map(ReplicaId::node).distinct()
-                            .forEach(it -> (seen.getOrDefault(it, false) ? appliedOn : notYetOn).add(it.value()));
+                    node.status().membership().replicas().stream().map(ReplicaId::node).distinct().forEach(member -> {
+                        List<RejectedValues> rejected = answers.get(member);
+                        (rejected != null && rejected.isEmpty() ? appliedOn : notYetOn).add(member.value());
+                    });
+                    answers.forEach((member, rejected) -> addRejections(view, member, rejected, request.caller()));
                     return view;
                 });
+    }
+
+    /** A follower knows no members. It lists only itself, and only if its application does not use the write. */
+    private Uni<ObjectNode> withThisFollower(ObjectNode view, long revision, WriteRequest request) {
+        NodeId self = node.status().identity().nodeId();
+        return client.awaitApplication(revision, request.timeLeft()).map(rejected -> {
+            if (rejected.isEmpty() || !rejected.get().isEmpty()) {
+                view.putArray("notYetOn").add(self.value());
+                addRejections(view, self, rejected.orElse(List.of()), request.caller());
+            }
+            return view;
+        });
+    }
+
+    /** If a request has changed nothing, the revision is that of another write, perhaps of names that the caller may not read. */
+    private static void addRejections(ObjectNode view, NodeId node, List<RejectedValues> rejected, Caller caller) {
+        for (RejectedValues place : rejected) {
+            List<String> readable = place.names().stream().filter(it -> caller.rights().cover(Right.READ, it)).toList();
+            if (!readable.isEmpty()) {
+                ObjectNode entry = view.withArray("rejectedBy").addObject().put("node", node.value())
+                        .put("place", place.place()).put("reason", place.reason());
+                readable.forEach(entry.putArray("names")::add);
+            }
+        }
     }
 }

@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.node.request;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -24,6 +24,7 @@ import io.quarkiverse.raftconfig.ports.Loop;
 import io.quarkiverse.raftconfig.ports.PeerRequest;
 import io.quarkiverse.raftconfig.ports.PeerResponse;
 import io.quarkiverse.raftconfig.ports.PeerTransport;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.ports.RequestFailure;
 
@@ -32,6 +33,11 @@ import io.quarkiverse.raftconfig.ports.RequestFailure;
  * knows, and what only its followers know. Lives on the loop.
  */
 public final class MemberQuestions extends NodePart {
+    /** For each place, so that an answer fits into a frame. */
+    private static final int REJECTED_NAMES_MAX = 20;
+
+    private volatile LongFunction<CompletableFuture<List<RejectedValues>>> catchUp = revision -> CompletableFuture
+            .completedFuture(List.of());
     private volatile @Nullable Function<PeerRequest.ToApplication, CompletionStage<Bytes>> application;
     private volatile @Nullable BiFunction<NodeId, Bytes, CompletionStage<Bytes>> followers;
     private volatile Consumer<Set<NodeId>> onMembers = connected -> {
@@ -42,40 +48,63 @@ public final class MemberQuestions extends NodePart {
     }
 
     /**
-     * Asks each member once, and it answers when it shows {@code revision}. Waits for all members that are connected.
+     * Asks each member once, and it answers when it shows {@code revision} and its application has followed. Waits for all
+     * members that are connected.
      *
      * @param deadlineMillis on the clock of {@link Loop#nowMillis}
-     * @return by member, whether the revision was visible there by then
+     * @return for each member that has answered by then, what its application has rejected
      */
-    public CompletionStage<SortedMap<NodeId, Boolean>> awaitOnMembers(long revision, long deadlineMillis) {
+    public CompletionStage<SortedMap<NodeId, List<RejectedValues>>> awaitOnMembers(long revision, long deadlineMillis) {
         availability.mustServe();
-        SortedMap<NodeId, CompletableFuture<Boolean>> asked = new TreeMap<>();
+        SortedMap<NodeId, List<RejectedValues>> answers = new TreeMap<>();
+        List<CompletableFuture<?>> asked = new ArrayList<>();
         long leftMillis = Math.max(1, deadlineMillis - loop.nowMillis());
         for (ReplicaId member : host.core().membership().replicas()) {
-            asked.put(member.node(), member.equals(self) ? isVisibleHere(revision, deadlineMillis)
-                    : isVisibleAt(member.node(), revision, leftMillis));
+            CompletionStage<PeerResponse> answer = member.equals(self) ? awaitHere(revision, deadlineMillis)
+                    : transport.request(member.node(), new PeerRequest.AwaitRevision(leftMillis, revision), leftMillis);
+            asked.add(answer.thenAccept(response -> {
+                if (response instanceof PeerResponse.Done) {
+                    answers.put(member.node(), List.of());
+                } else if (response instanceof PeerResponse.Rejected rejected) {
+                    answers.put(member.node(), rejected.places());
+                }
+            }).toCompletableFuture());
         }
-        return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
-            SortedMap<NodeId, Boolean> visible = new TreeMap<>();
-            asked.forEach((member, is) -> visible.put(member, is.join()));
-            return visible;
-        });
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new)).handle((done, failure) -> answers);
     }
 
     CompletionStage<PeerResponse> answer(PeerRequest.AwaitRevision question) {
-        return isVisibleHere(question.revision(), loop.nowMillis() + question.timeoutMillis())
-                .thenApply(is -> is ? new PeerResponse.Done()
-                        : new PeerResponse.Failed(RequestFailure.NO_LEADER, "this node did not reach the revision in time"));
+        return awaitHere(question.revision(), loop.nowMillis() + question.timeoutMillis());
     }
 
-    /** Never fails; nor does {@link #isVisibleAt}. */
-    private CompletableFuture<Boolean> isVisibleHere(long revision, long deadlineMillis) {
-        return waits.untilRevision(revision, deadlineMillis).thenApply(Objects::isNull);
+    private CompletionStage<PeerResponse> awaitHere(long revision, long deadlineMillis) {
+        return waits.untilRevision(revision, deadlineMillis).thenCompose(reason -> reason != null
+                ? PeerResponse.failed(RequestFailure.NO_LEADER, "this node did not reach the revision in time")
+                : awaitApplication(revision, deadlineMillis));
     }
 
-    private CompletableFuture<Boolean> isVisibleAt(NodeId member, long revision, long leftMillis) {
-        return transport.request(member, new PeerRequest.AwaitRevision(leftMillis, revision), leftMillis)
-                .handle((response, failure) -> response instanceof PeerResponse.Done).toCompletableFuture();
+    private CompletionStage<PeerResponse> awaitApplication(long revision, long deadlineMillis) {
+        CompletableFuture<List<RejectedValues>> followed = catchUp.apply(revision);
+        if (!followed.isDone()) {
+            var unused = followed.whenComplete((places, failure) -> Loop.unlessStopped(() -> loop.execute(waits::checkConditions)));
+        }
+        return waits.until(followed::isDone, deadlineMillis).thenApply(reason -> {
+            if (reason != null || followed.isCompletedExceptionally()) {
+                return new PeerResponse.Failed(RequestFailure.NO_LEADER, "the application did not follow the revision in time");
+            }
+            List<RejectedValues> places = followed.join().stream().map(it -> new RejectedValues(it.place(), it.reason(),
+                    it.names().stream().limit(REJECTED_NAMES_MAX).toList())).toList();
+            return places.isEmpty() ? new PeerResponse.Done() : new PeerResponse.Rejected(places);
+        });
+    }
+
+    /**
+     * From any thread.
+     *
+     * @param catchUp brings the application to a revision, and returns what it has rejected; must not block
+     */
+    public void followWith(LongFunction<CompletableFuture<List<RejectedValues>>> catchUp) {
+        this.catchUp = catchUp;
     }
 
     /** Lets other nodes ask the application on this one. From any thread. */

@@ -11,6 +11,7 @@ import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Frame;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.state.CommandCodec;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
@@ -46,6 +47,15 @@ public interface Application {
      */
     default CompletionStage<Look> look(long now, Phase phase) {
         return CompletableFuture.completedFuture(new Look(now, "can't try values", "", false));
+    }
+
+    /**
+     * Brings its beans and settings to a {@code revision} that this node has applied. Must not block.
+     *
+     * @return completes on any thread, with the places that have rejected values of that revision
+     */
+    default CompletableFuture<List<RejectedValues>> catchUpWith(long revision) {
+        return CompletableFuture.completedFuture(List.of());
     }
 
     /** Answers another node. Never fails. */

@@ -4,6 +4,7 @@ import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.directory;
 import static io.quarkiverse.raftconfig.it.cluster.ThreeReplicas.required;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.oneOf;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.restassured.http.ContentType;
+import io.restassured.path.json.JsonPath;
 
 /**
  * Three replicas and a follower with a {@code @ConfigScoped} bean whose constructor throws, hangs or is slow, and with a REST
@@ -95,6 +97,37 @@ class LiveIT {
         for (Replica replica : all) {
             assertThat(Files.readString(replica.log())).doesNotContain("a drawer can't open");
         }
+    }
+
+    @Test
+    void aWriteWaitsForTheBeansOfAllMembersAndNamesThoseThatFail() {
+        List<Replica> members = cluster.replicas();
+        String[] ids = members.stream().map(Replica::id).toArray(String[]::new);
+
+        // when a constructor is slow, then each member has the new instance when the response comes
+        assertThat(awaited(writer, "1s").getList("appliedOn")).containsExactlyInAnyOrder((Object[]) ids);
+        members.forEach(it -> assertThat(it.get("/drawer").body()).isEqualTo("1000"));
+
+        // when it throws, then no member uses the write, and each names its bean
+        JsonPath rejected = awaited(writer, THROWS);
+        assertThat(rejected.getList("appliedOn")).isEmpty();
+        assertThat(rejected.getList("rejectedBy.node", String.class)).containsExactlyInAnyOrder(ids);
+        assertThat(rejected.getList("rejectedBy.place", String.class)).allMatch(it -> it.endsWith(".Drawer"));
+        for (String id : ids) {
+            JsonPath effective = Api.at(writer).get("/raft-config/v1/nodes/" + id + "/effective?prefix=" + OPENING).jsonPath();
+            assertThat(effective.getList("properties.effective")).containsExactly(false);
+        }
+
+        // and a follower waits for its own beans
+        Replica follower = all.get(members.size());
+        assertThat(awaited(follower, "1500ms").getMap("$")).doesNotContainKeys("notYetOn", "rejectedBy");
+        assertThat(follower.get("/drawer").body()).isEqualTo("1500");
+        assertThat(awaited(follower, THROWS).getList("rejectedBy.node")).containsExactly(follower.id());
+    }
+
+    private static JsonPath awaited(Replica through, String opening) {
+        return Api.at(through).queryParam("await", "applied").queryParam("timeout", "14s").contentType(ContentType.TEXT)
+                .body(opening).put(Api.property(OPENING)).then().statusCode(oneOf(200, 201)).extract().jsonPath();
     }
 
     @Test

@@ -1262,8 +1262,8 @@ paths:
       operationId: raftConfigEffective
       summary: Show which properties an application uses
       description: >-
-        For each replicated property, shows whether the application on that node uses it, or which config source overrides it.
-        `notStored` has the properties that the application declares and nobody has stored, with the value that it uses.
+        For each replicated property, shows whether the application on that node uses it, which config source overrides it, or what has
+        rejected it. `notStored` has the properties that the application declares and nobody has stored, with the value that it uses.
         With the prefix of an element of a map or list, such as `fees.new.`, it also has the parts that a new element can have.
         Expressions such as `${name}` are not expanded. Secrets are never shown, and values from the environment only to
         administrators. `quarkus.raft-config.console.other-values=false` hides the values of other sources. Any node can be asked;
@@ -1791,8 +1791,9 @@ components:
       name: await
       in: query
       description: >-
-        With `applied`, wait until all reachable members have applied the write, or until the timeout. The response lists the members
-        that have (`appliedOn`) and those that have not (`notYetOn`), and counts their followers. The write is done in either case.
+        With `applied`, wait until all reachable members have applied the write and their beans, settings and live values have followed,
+        or until the timeout. The response lists the members that use the write (`appliedOn`), the others (`notYetOn`) and what has
+        rejected a value (`rejectedBy`), and counts the followers. The write is done in either case.
       schema: {type: string, enum: [applied]}
     RaftConfigTrial:
       name: trial
@@ -2093,12 +2094,30 @@ components:
     RaftConfigNodeId: {type: string, description: The name of a node., pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$'}
     RaftConfigAppliedOn:
       type: array
-      description: With `await=applied`, the members that have applied the write.
+      description: With `await=applied`, the members that have applied the write, and on which nothing has rejected it.
       items: {$ref: '#/components/schemas/RaftConfigNodeId'}
     RaftConfigNotYetOn:
       type: array
-      description: 'With `await=applied`, the other members.'
+      description: 'With `await=applied`, the other members. A follower lists only itself, and only if it does not use the write.'
       items: {$ref: '#/components/schemas/RaftConfigNodeId'}
+    RaftConfigRejectedBy:
+      type: array
+      description: With `await=applied` and in effective properties, what has rejected a value. Missing if nothing has.
+      items: {$ref: '#/components/schemas/RaftConfigRejection'}
+    RaftConfigRejection:
+      type: object
+      description: >-
+        A bean, setting or live value that has failed with the present values, and keeps earlier ones if it has any. A restart with these
+        values may fail. Nodes with an earlier version report none.
+      required: [place, reason]
+      properties:
+        node: {type: string, description: The node that it is on. Only in responses to writes.}
+        place: {type: string, description: Such as the class of a bean.}
+        reason: {type: string, description: 'Such as the class of an exception, and where it was thrown. Never a value.'}
+        names:
+          type: array
+          description: 'The changed properties that it does not use; of many, the first 20. Only in responses to writes.'
+          items: {type: string}
     RaftConfigUnchecked:
       type: array
       description: >-
@@ -2273,6 +2292,7 @@ components:
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
+        rejectedBy: {$ref: '#/components/schemas/RaftConfigRejectedBy'}
         followers: {$ref: '#/components/schemas/RaftConfigFollowersAwaited'}
     RaftConfigPlanned:
       type: object
@@ -2387,13 +2407,14 @@ components:
         source: {type: [string, 'null'], description: 'The config source; `null` if none has a value.'}
         ordinal: {type: integer}
         storedAs: {type: string, description: 'The stored property that has the value, such as `%prod.shop.banner`; otherwise missing.'}
+        rejectedBy: {$ref: '#/components/schemas/RaftConfigRejectedBy'}
     RaftConfigEffectiveProperty:
       allOf:
         - $ref: '#/components/schemas/RaftConfigProperty'
         - type: object
           required: [effective, protected, shadowedBy]
           properties:
-            effective: {type: boolean, description: Whether the application uses this property.}
+            effective: {type: boolean, description: Whether the application uses this property. `false` if there is a `rejectedBy`.}
             protected:
               type: boolean
               description: 'Whether the name is protected, and the property therefore hidden from the application.'
@@ -2461,6 +2482,7 @@ components:
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
+        rejectedBy: {$ref: '#/components/schemas/RaftConfigRejectedBy'}
         followers: {$ref: '#/components/schemas/RaftConfigFollowersAwaited'}
     RaftConfigRemoval:
       type: object
@@ -2484,6 +2506,7 @@ components:
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
+        rejectedBy: {$ref: '#/components/schemas/RaftConfigRejectedBy'}
         followers: {$ref: '#/components/schemas/RaftConfigFollowersAwaited'}
     RaftConfigChange:
       type: object
@@ -2616,6 +2639,7 @@ components:
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
+        rejectedBy: {$ref: '#/components/schemas/RaftConfigRejectedBy'}
         followers: {$ref: '#/components/schemas/RaftConfigFollowersAwaited'}
     RaftConfigDrift:
       type: array
@@ -2664,6 +2688,7 @@ components:
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
+        rejectedBy: {$ref: '#/components/schemas/RaftConfigRejectedBy'}
         followers: {$ref: '#/components/schemas/RaftConfigFollowersAwaited'}
     RaftConfigTransacted:
       type: object
@@ -2684,6 +2709,7 @@ components:
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
+        rejectedBy: {$ref: '#/components/schemas/RaftConfigRejectedBy'}
         followers: {$ref: '#/components/schemas/RaftConfigFollowersAwaited'}
     RaftConfigReplica:
       type: object
@@ -2912,6 +2938,7 @@ components:
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
+        rejectedBy: {$ref: '#/components/schemas/RaftConfigRejectedBy'}
         followers: {$ref: '#/components/schemas/RaftConfigFollowersAwaited'}
     RaftConfigViolation:
       type: object

@@ -21,6 +21,7 @@ const ELEMENTS_MAX = 50;
  * @property {boolean} [failed] whether it did not answer
  * @property {boolean} [tried] whether it tries another value now, which is not stored
  * @property {boolean} [protected]
+ * @property {string} [rejected] the places that have rejected the present value
  * @property {string} [storedAs] the stored property that it uses
  * @property {Other[]} others what it uses instead: one value, or the elements of a list
  * @property {Old} [old] missing if it has an earlier version
@@ -61,7 +62,10 @@ async function useOn(api, node, { name, stored }) {
             (/** @type {Other} */ it) => it.name === name || it.name.startsWith(`${name}[`),
         );
         const found = page.properties.find((/** @type {any} */ it) => it.name === name);
-        if (found) {
+        const rejected = [found, ...others].flatMap((it) => it?.rejectedBy ?? []).map((it) => it.place);
+        if (rejected.length) {
+            return { node, old, rejected: [...new Set(rejected)].join(', '), others: [] };
+        } else if (found) {
             return { node, old, ...useOf(found) };
         } else if (others.some((/** @type {Other} */ it) => it.source === STORE)) {
             // Nodes with an earlier version don't say which one it is.
@@ -102,7 +106,10 @@ function pending(uses) {
 }
 
 /** @param {any} property as a node sees it */
-function useOf({ name, effective, tried, protected: isProtected, shadowedBy, deployed }) {
+function useOf({ name, effective, tried, protected: isProtected, shadowedBy, deployed, rejectedBy }) {
+    if (rejectedBy) {
+        return { rejected: rejectedBy.map((/** @type {any} */ it) => it.place).join(', '), others: [] };
+    }
     const isStored = effective || shadowedBy?.source === STORE;
     return {
         tried,
@@ -145,7 +152,7 @@ export function applied(uses, shown, { properties, session }) {
     const answers = uses.filter((use) => !use.failed);
     const all = answers.length ? answers : [expected(shown)];
     const isSame = new Set(all.map(({ node, old, ...use }) => JSON.stringify(use))).size === 1;
-    if (all.every((use) => !use.tried && use.storedAs === undefined && use.others.length === 0)) {
+    if (all.every((use) => !use.tried && !use.rejected && use.storedAs === undefined && use.others.length === 0)) {
         // Nobody knows: the application does not declare the name, and nothing is stored.
         return nothing;
     }
@@ -163,8 +170,10 @@ export function applied(uses, shown, { properties, session }) {
  * @param {Use} use
  * @param {Properties} properties
  */
-function used({ tried, storedAs, others }, properties) {
-    if (tried) {
+function used({ tried, rejected, storedAs, others }, properties) {
+    if (rejected) {
+        return t('use.earlier', { places: rejected });
+    } else if (tried) {
         return t('use.tried');
     } else if (storedAs !== undefined) {
         const { value: text, masked, revision } = properties.get(storedAs);
@@ -226,7 +235,12 @@ export function usedOn(name, uses, properties, isEdited) {
         : html`<h3>${t('usedOn')}</h3>
               <ul class="uses">
                   ${uses.map((use) => {
-                      if (use.old?.places.length) {
+                      if (use.rejected) {
+                          return html`<li class="objected">
+                              <b>${use.node}</b>
+                              ${t('use.rejected', { places: use.rejected })}
+                          </li>`;
+                      } else if (use.old?.places.length) {
                           const places = use.old.places.map(place).join(', ');
                           return html`<li class="old">
                               <b>${use.node}</b>
