@@ -102,9 +102,10 @@ public final class StayingBeans {
         destroy(holder(bean), true);
     }
 
-    /** As in the application context, a bean that is destroyed later can still call these instances. */
+    /** As in the application context, these instances can call each other until all are destroyed. A later call gets a new one. */
     public void destroy() {
         holders.values().forEach(it -> destroy(it, false));
+        holders.values().forEach(it -> destroy(it, true));
     }
 
     private static void destroy(Holder holder, boolean remove) {
