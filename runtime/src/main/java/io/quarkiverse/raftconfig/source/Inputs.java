@@ -97,13 +97,14 @@ public final class Inputs {
     }
 
     private Stream<String> changedIn(SeenState state) {
+        ApplicationState shown = view.apply(state);
         Stream<String> otherElements = elements.entrySet().stream().flatMap(parent -> {
-            Set<String> now = below(parent.getKey(), state);
+            Set<String> now = below(parent.getKey(), shown);
             return Stream.concat(now.stream(), parent.getValue().stream())
                     .filter(it -> now.contains(it) != parent.getValue().contains(it));
         });
         return Stream.concat(otherElements, values.entrySet().stream()
-                .filter(it -> !Objects.equals(it.getValue().orElse(null), source.valueIn(state, it.getKey())))
+                .filter(it -> !Objects.equals(it.getValue().orElse(null), source.valueIn(shown, it.getKey())))
                 .map(Map.Entry::getKey));
     }
 
