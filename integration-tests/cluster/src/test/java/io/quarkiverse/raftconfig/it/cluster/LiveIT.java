@@ -48,6 +48,7 @@ class LiveIT {
     @BeforeEach
     void start() {
         cluster.replicas().forEach(this::encryptsTheSign);
+        cluster.replicas().forEach(it -> it.set("quarkus.raft-config.followers.write", "drawer."));
         cluster.start();
         Replica follower = followers.make("follower");
         follower.useApp(app);
