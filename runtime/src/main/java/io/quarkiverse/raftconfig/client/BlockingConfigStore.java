@@ -140,7 +140,8 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
 
     /** Writes as the reactive store does. If this thread stops waiting, a trial ends, and nothing is written. */
     private <T> T write(Function<ReactiveConfigStore, Uni<T>> call, WriteOptions options) {
-        Duration timeout = options.timeout().multipliedBy(options.awaitsBeans() ? 2 : 1).plus(TrialBeforeWrite.longest(options));
+        Duration timeout = options.timeout().multipliedBy(options.awaitsBeans() ? 2 : 1)
+                .plus(TrialBeforeWrite.longest(options));
         TrialBeforeWrite trial = TrialBeforeWrite.of(options);
         try {
             return await(its -> call.apply(new UniConfigStore(its, trial)), timeout, OutcomeUnknown::new);

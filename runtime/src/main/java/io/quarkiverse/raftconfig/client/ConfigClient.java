@@ -98,9 +98,10 @@ public final class ConfigClient {
      * @return the places that have rejected its values; empty if the timeout has expired, or the node stops
      */
     public Uni<Optional<List<RejectedValues>>> awaitApplication(long revision, Duration timeout) {
-        return uni(() -> calls.node().awaitRevision(revision, timeout.toMillis()).thenCompose(state -> parts.catchUpWith(revision))
-                .thenApply(Optional::of).exceptionally(failure -> Optional.empty()).toCompletableFuture()
-                .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS));
+        return uni(
+                () -> calls.node().awaitRevision(revision, timeout.toMillis()).thenCompose(state -> parts.catchUpWith(revision))
+                        .thenApply(Optional::of).exceptionally(failure -> Optional.empty()).toCompletableFuture()
+                        .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     /** False if the application can't follow while this thread waits. */

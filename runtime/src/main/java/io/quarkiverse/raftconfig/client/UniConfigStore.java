@@ -94,9 +94,10 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
     }
 
     private Uni<Outcome.Applied> write(Transaction transaction, WriteOptions options) {
-        Uni<Written> made = client.by(options).flatMap(by -> client.write(write(Write.Kind.CHANGE, transaction.named(by), options)
-                .scheduled(Schedule.of(options.at(), options.until()))
-                .tried(trial != null ? trial : TrialBeforeWrite.of(options))));
+        Uni<Written> made = client.by(options)
+                .flatMap(by -> client.write(write(Write.Kind.CHANGE, transaction.named(by), options)
+                        .scheduled(Schedule.of(options.at(), options.until()))
+                        .tried(trial != null ? trial : TrialBeforeWrite.of(options))));
         return followed(made.map(written -> clear(written.applied())), Outcome.Applied::revision, options);
     }
 

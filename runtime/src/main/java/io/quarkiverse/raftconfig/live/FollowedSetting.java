@@ -53,7 +53,8 @@ final class FollowedSetting<T> {
     StalePlace stalePlace(SeenState state) {
         Stale failure = stale;
         return failure == null ? null
-                : failure.place(Inputs.rejected(Stream.ofNullable(usedInputs).toList(), Stream.ofNullable(inputs).toList(), state));
+                : failure.place(
+                        Inputs.rejected(Stream.ofNullable(usedInputs).toList(), Stream.ofNullable(inputs).toList(), state));
     }
 
     @Nullable

@@ -101,7 +101,8 @@ public final class LiveMappings {
                 // The instance of this round, which never changes. The bean is created anew with the next one.
                 return ClientProxy.unwrap(proxy);
             }
-            if (everywhere && scope != RequestScoped.class && point.getMember() instanceof Method method && Modifier.isPrivate(method.getModifiers())) {
+            if (everywhere && scope != RequestScoped.class && point.getMember() instanceof Method method
+                    && Modifier.isPrivate(method.getModifiers())) {
                 // No interceptor sees what a private producer calls, so it counts as having read the whole mapping.
                 Unchecked.supplier(() -> ConfigContext.ofApplication().copying(
                         method.getDeclaringClass().getName() + "#" + method.getName() + "()", scope == Dependent.class,

@@ -239,7 +239,8 @@ public class LiveUpdates implements LivePart {
     @Override
     public Stream<StalePlace> stale() {
         SeenState state = config().state().get();
-        return Stream.concat(context.stalePlaces(state), settings.stream().flatMap(it -> Stream.ofNullable(it.stalePlace(state))));
+        return Stream.concat(context.stalePlaces(state),
+                settings.stream().flatMap(it -> Stream.ofNullable(it.stalePlace(state))));
     }
 
     @Override

@@ -93,7 +93,8 @@ public final class StayingBeans {
 
     private static <T> T create(InjectableBean<T> bean, CreationalContext<T> dependents) {
         return Unchecked.supplier(
-                () -> ConfigContext.ofApplication().copying(bean.getBeanClass().getName(), false, () -> bean.create(dependents)))
+                () -> ConfigContext.ofApplication().copying(bean.getBeanClass().getName(), false,
+                        () -> bean.create(dependents)))
                 .get();
     }
 
@@ -102,7 +103,9 @@ public final class StayingBeans {
         destroy(holder(bean), true);
     }
 
-    /** As in the application context, these instances can call each other until all are destroyed. A later call gets a new one. */
+    /**
+     * As in the application context, these instances can call each other until all are destroyed. A later call gets a new one.
+     */
     public void destroy() {
         holders.values().forEach(it -> destroy(it, false));
         holders.values().forEach(it -> destroy(it, true));

@@ -158,7 +158,8 @@ public final class NameRules {
     /** For each setting of {@link StorableSettings} whose value {@code name} can change, its names. */
     private List<List<String>> reachedBy(String name) {
         StorableSettings storable = declared.settings();
-        return storable == null ? List.of() : storable.settingsOf(name).stream().flatMap(it -> it.reachedBy(name)).distinct().toList();
+        return storable == null ? List.of()
+                : storable.settingsOf(name).stream().flatMap(it -> it.reachedBy(name)).distinct().toList();
     }
 
     /** All names of the setting of {@link StorableSettings} that is called {@code name}; empty if there is none. */

@@ -28,6 +28,7 @@ final class LiveJob {
 
     /** The attributes that follow, without expressions. A job that is off has neither {@code cron} nor {@code every}. */
     record Times(String cron, @Nullable Duration every, String timeZone, String overdueGracePeriod) {
+
         static final Times OFF = new Times("", null, "", "");
 
         private @Nullable Duration interval() {

@@ -27,7 +27,8 @@ import io.smallrye.config.SmallRyeConfig;
  * @param classes loads the application's classes
  */
 record Configured(Booting booting, SmallRyeConfig config, ClassLoader classes, LiveValues liveValues, LiveParts parts)
-        implements StartPhase {
+        implements
+            StartPhase {
 
     /**
      * @param validator checks the constraints of live mappings

@@ -56,7 +56,8 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         }
         LaunchMode launchMode = isTrue(context, INTEGRATION_TEST, false) ? LaunchMode.TEST : LaunchMode.current();
         Schema schema = Schema.of(Thread.currentThread().getContextClassLoader());
-        RunningNode node = NodeStart.start(SettingsReader.read(context, launchMode), schema.declaredNames(InternalNames::propertyOf));
+        RunningNode node = NodeStart.start(SettingsReader.read(context, launchMode),
+                schema.declaredNames(InternalNames::propertyOf));
         RaftConfigHolder.set(node);
         // Before the source exists, so that the application never sees a value that is protected.
         security.reportsTo(node.nameRules());

@@ -66,7 +66,8 @@ public final class PropertyUses {
 
     /** With all reads so far. May block. */
     Readers readers() {
-        readers.refresh((reader, inputs) -> References.restrict(names, reader, inputs, !isKept(reader, own(reader, keepers.hold(reader)))));
+        readers.refresh((reader, inputs) -> References.restrict(names, reader, inputs,
+                !isKept(reader, own(reader, keepers.hold(reader)))));
         return readers;
     }
 
@@ -182,9 +183,10 @@ public final class PropertyUses {
     public @Nullable String nearest(String name) {
         Name parsed = Name.of(name);
         String plain = parsed.withoutProfile();
-        String nearest = !ignoredBy(name).isEmpty() ? null : Typos.nearest(plain,
-                Stream.concat(schema.declarations().stream().map(Declaration::name), readAtStart.stream()),
-                it -> !names.isProtected(it));
+        String nearest = !ignoredBy(name).isEmpty() ? null
+                : Typos.nearest(plain,
+                        Stream.concat(schema.declarations().stream().map(Declaration::name), readAtStart.stream()),
+                        it -> !names.isProtected(it));
         return nearest == null ? null : name.substring(0, name.length() - plain.length()) + nearest;
     }
 }

@@ -22,7 +22,8 @@ public interface RaftConfigBuildTimeConfig {
     boolean enabled();
 
     /**
-     * What follows changes without a change of code: `safe`, `all`, or a list of `beans`, `mappings`, `rest-clients`, `jobs`, `pools`,
+     * What follows changes without a change of code: `safe`, `all`, or a list of `beans`, `mappings`, `rest-clients`, `jobs`,
+     * `pools`,
      * `caches` and `fault-tolerance`. The settings of Quarkus that follow can then be stored. Those of Fault Tolerance can be
      * stored too, but need a restart.
      */

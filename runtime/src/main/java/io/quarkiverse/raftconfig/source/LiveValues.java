@@ -34,7 +34,6 @@ public final class LiveValues implements LivePart {
     /** One for each distinct declaration. */
     private final Map<Key, Followed<?>> values = new ConcurrentHashMap<>();
 
-
     private record Key(String name, String type, @Nullable String defaultValue) {
     }
 

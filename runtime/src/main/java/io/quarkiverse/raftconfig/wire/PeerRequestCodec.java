@@ -116,7 +116,8 @@ final class PeerRequestCodec {
                     in -> new PeerResponse.OfFollowers(in.bytes()))
             .add(12, PeerResponse.Rejected.class,
                     (out, it) -> out.all(it.places(),
-                            (to, place) -> to.string(place.place()).string(place.reason()).all(place.names(), ByteWriter::string)),
+                            (to, place) -> to.string(place.place()).string(place.reason()).all(place.names(),
+                                    ByteWriter::string)),
                     in -> new PeerResponse.Rejected(in.all(3 * Integer.BYTES, from -> new RejectedValues(from.string(),
                             from.string(), from.all(Integer.BYTES, ByteReader::string)))));
 

@@ -84,7 +84,8 @@ class SkippedChecksTest {
         LiveParts parts = new LiveParts(ClearState.EMPTY::seen, Runnable::run);
         PropertyUses uses = new PropertyUses(schema, reads.reads(), readers,
                 new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of(), parts,
-                new Keepers(schema, reads.reads(), readers, parts, new Keepers.Start(ClearState.EMPTY.after(List.of()), Set.of(), false)));
+                new Keepers(schema, reads.reads(), readers, parts,
+                        new Keepers.Start(ClearState.EMPTY.after(List.of()), Set.of(), false)));
         return new NextStart(schema, uses, new ImaginedConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application),
                 new DeclaredValues(schema, config, ConfigRecipe.PLAIN,
                         Validation.buildDefaultValidatorFactory().getValidator(),

@@ -86,7 +86,8 @@ public final class MemberQuestions extends NodePart {
     private CompletionStage<PeerResponse> awaitApplication(long revision, long deadlineMillis) {
         CompletableFuture<List<RejectedValues>> followed = catchUp.apply(revision);
         if (!followed.isDone()) {
-            var unused = followed.whenComplete((places, failure) -> Loop.unlessStopped(() -> loop.execute(waits::checkConditions)));
+            var unused = followed
+                    .whenComplete((places, failure) -> Loop.unlessStopped(() -> loop.execute(waits::checkConditions)));
         }
         return waits.until(followed::isDone, deadlineMillis).thenApply(reason -> {
             if (reason != null || followed.isCompletedExceptionally()) {
