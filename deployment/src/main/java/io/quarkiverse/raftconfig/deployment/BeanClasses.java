@@ -45,6 +45,7 @@ final class BeanClasses {
             "io.quarkus.arc.Lock", "it has @Lock, and two instances would have two locks",
             "jakarta.enterprise.inject.Produces", PRODUCES,
             "org.eclipse.microprofile.reactive.messaging.Outgoing", "it has @Outgoing, and its stream would keep its values");
+    private static final String OF_MANY_PROJECTS = "(io\\.(quark|smallrye)|org\\.(apache|eclipse|jboss)|(io|com)\\.github).*";
     static final DotName CACHE_RESULT = DotName.createSimple("io.quarkus.cache.CacheResult");
     /** Events of these packages, and {@code Object}, announce the start or the stop. */
     private static final List<String> LIFECYCLE = List.of("io.quarkus.", "io.vertx.", "jakarta.", "java.lang.Object");
@@ -181,7 +182,7 @@ final class BeanClasses {
 
     private static List<String> project(String name) {
         List<String> parts = List.of(name.split("\\.", -1));
-        return parts.subList(0, Math.min(parts.size() - 1, name.matches("(io\\.(quark|smallrye)|org\\.apache).*") ? 3 : 2));
+        return parts.subList(0, Math.min(parts.size() - 1, name.matches(OF_MANY_PROJECTS) ? 3 : 2));
     }
 
     private static boolean isOfRest(DotName annotation) {

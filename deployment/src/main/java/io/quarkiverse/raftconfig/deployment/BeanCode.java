@@ -78,14 +78,22 @@ final class BeanCode {
     @Nullable
     String ofClass(List<ClassInfo> types) {
         return ifReadable(() -> {
-            List<Method> methods = types.stream().map(it -> read(it.name().toString('/')))
-                    .flatMap(type -> type.methods.stream().map(it -> new Method(type, it)))
-                    .filter(it -> !Modifier.isStatic(it.node.access)).toList();
+            List<Method> declared = types.stream().map(it -> read(it.name().toString('/')))
+                    .flatMap(type -> type.methods.stream().map(it -> new Method(type, it))).toList();
+            List<Method> methods = declared.stream().filter(it -> !Modifier.isStatic(it.node.access)).toList();
             return Stream.<Function<Method, @Nullable String>> of(this::state, it -> leak(it, Set.of(0)),
                     it -> it.isCreation() ? effect(it, methods) : null)
                     .flatMap(rule -> methods.stream().flatMap(it -> Stream.ofNullable(rule.apply(it))))
-                    .findFirst().orElse(null);
+                    .findFirst().or(() -> declared.stream().flatMap(BeanCode::staticState).findFirst()).orElse(null);
         });
+    }
+
+    /** A static method can get the instance as a parameter. So do the lambdas of Kotlin. */
+    private static Stream<String> staticState(Method method) {
+        return Arrays.stream(method.node.instructions.toArray())
+                .filter(it -> Modifier.isStatic(method.node.access) && it.getOpcode() == Opcodes.PUTFIELD)
+                .map(FieldInsnNode.class::cast).filter(it -> it.owner.equals(method.owner.name))
+                .map(it -> "its field " + it.name + " may have state");
     }
 
     /** Null if the product is an immutable value, or an object that is there already. */
@@ -134,6 +142,11 @@ final class BeanCode {
         for (Step step : Origins.steps(method.owner.name, method.node, selves, this::isConfiguration)) {
             if (step.instruction() instanceof MethodInsnNode call && mayKeep(call, step.operands(call))) {
                 return method.describe() + " passes the instance to " + describe(call.owner, call.name) + ", which may keep it";
+            }
+            if (step.instruction() instanceof FieldInsnNode field && field.getOpcode() == Opcodes.PUTFIELD
+                    && !field.owner.equals(method.owner.name) && !method.isCreation() && SELF.equals(step.operand(1))) {
+                // Another class has got the instance, and changes it.
+                return "its field " + field.name + " may have state";
             }
             boolean stores = switch (step.instruction().getOpcode()) {
                 case Opcodes.ARETURN, Opcodes.AASTORE, Opcodes.PUTSTATIC -> true;

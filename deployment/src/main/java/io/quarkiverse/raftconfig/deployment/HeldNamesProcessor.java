@@ -31,13 +31,11 @@ import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
-import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.inject.ConfigProducer;
 
 /** Finds out which places keep values that the setting {@code live} has made follow, and holds them with {@code live=safe}. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class HeldNamesProcessor {
-    private static final DotName CACHE_RESULT = DotName.createSimple("io.quarkus.cache.CacheResult");
     private static final DotName CONFIG_PROPERTY = DotName.createSimple(ConfigProperty.class);
     /** After the scopes are final. */
     private static final int PRIORITY = ConfigScopeProcessor.LAST - 1;
@@ -78,9 +76,10 @@ public final class HeldNamesProcessor {
                 && type.constructors().stream().noneMatch(it -> Modifier.isPrivate(it.flags()));
     }
 
-    /** A constructor without parameters has no bean that it could call. */
+    /** A constructor without parameters has no bean that it could call, but it can read the configuration into a field. */
     private static boolean runsCodeWhenCreated(ClassInfo type, IndexView all) {
         return type.constructors().stream().anyMatch(it -> it.parametersCount() > 0)
+                || type.fields().stream().anyMatch(it -> !Modifier.isStatic(it.flags()) && it.declaredAnnotations().isEmpty())
                 || JandexTypes.withSuperclasses(type, all).anyMatch(it -> it.hasAnnotation(DotNames.POST_CONSTRUCT));
     }
 
@@ -89,15 +88,15 @@ public final class HeldNamesProcessor {
             return !method.hasAnnotation(ConfigScoped.class) && !method.hasAnnotation(RequestScoped.class);
         }
         MethodInfo declaration = method.declaration().asMethod();
-        return method.hasAnnotation(CACHE_RESULT) || (method.hasAnnotation(DotNames.INJECT)
+        return method.hasAnnotation(BeanClasses.CACHE_RESULT) || (method.hasAnnotation(DotNames.INJECT)
                 && !declaration.declaringClass().hasDeclaredAnnotation(RequestScoped.class)
                 && declaration.parameterTypes().stream().map(it -> application.getClassByName(it.name()))
-                        .anyMatch(it -> it != null && it.hasDeclaredAnnotation(ConfigMapping.class)));
+                        .anyMatch(it -> it != null && !BeanClasses.isLibrary(it)));
     }
 
     private static AnnotationInstance binding(TransformationContext method) {
         MethodInfo declaration = method.declaration().asMethod();
-        boolean isShared = Stream.of(CACHE_RESULT, DotNames.APPLICATION_SCOPED, DotNames.SINGLETON)
+        boolean isShared = Stream.of(BeanClasses.CACHE_RESULT, DotNames.APPLICATION_SCOPED, DotNames.SINGLETON)
                 .anyMatch(method::hasAnnotation);
         return AnnotationInstance.builder(MayCopy.class)
                 .add("place", declaration.declaringClass().name() + "#" + declaration.name() + "()")

@@ -20,13 +20,13 @@ enum KnownCode {
             "io.quarkus.runtime.configuration.MemorySize", "jakarta.enterprise.inject.spi.(InjectionPoint|Bean)"),
 
     /** The methods of such classes that return something else each time. */
-    CHANGING("now", "random", "generate"),
+    CHANGING("now", "instant", "millis", "random", "generate"),
 
     /** The methods that change a collection. */
     MUTATOR("(add|put|remove|retain|replace|compute)[A-Za-z]*", "clear|merge|set|sort|shuffle|rotate|reverse|swap|fill"),
 
     /** Classes that read the configuration. */
-    CONFIG("org.eclipse.microprofile.config.Config(Provider|Value)?", "io.smallrye.config.SmallRyeConfig"),
+    CONFIG("org.eclipse.microprofile.config.Config(Provider|Value)?", "io.smallrye.config.(SmallRye)?Config"),
 
     /** Classes that use a function for one piece of work, and don't keep it. */
     CALLS_BACK("java.lang.Iterable", "java.util.(stream.*|function.*|Optional[A-Za-z]*|Objects|Arrays|Comparator)",

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import jakarta.enterprise.context.ApplicationScoped;
 
@@ -30,7 +29,6 @@ import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.BuiltinScope;
 import io.quarkus.arc.processor.DotNames;
-import io.quarkus.arc.processor.StereotypeInfo;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
@@ -64,7 +62,7 @@ public final class LiveBeansProcessor {
         }
     }
 
-    private static void changeScope(TransformationContext type) {
+    static void changeScope(TransformationContext type) {
         type.remove(it -> it.name().equals(DotNames.APPLICATION_SCOPED) || it.name().equals(DotNames.SINGLETON));
         type.add(ConfigScoped.class);
     }
@@ -117,12 +115,7 @@ public final class LiveBeansProcessor {
     }
 
     private static boolean hasScopeFromSetting(BeanInfo bean, IndexView index) {
-        ClassInfo type = bean.getImplClazz();
-        return LivePoints.isScoped(bean) && (BuiltinScope.isIn(type.declaredAnnotations())
-                || Stream
-                        .concat(JandexTypes.withSuperclasses(type, index),
-                                bean.getStereotypes().stream().map(StereotypeInfo::getTarget))
-                        .noneMatch(it -> it.hasDeclaredAnnotation(ConfigScopeProcessor.SCOPE)));
+        return LivePoints.isScoped(bean) && !LivePoints.isAnnotated(bean, index);
     }
 
     /** @param reasons of the beans that have got the scope, and stay all the same */

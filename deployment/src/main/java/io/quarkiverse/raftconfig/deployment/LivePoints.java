@@ -131,8 +131,8 @@ final class LivePoints {
     }
 
     /** Whether the application has given {@code bean} the scope, and not the setting {@code live}. */
-    private static boolean isAnnotated(BeanInfo bean, IndexView index) {
-        return bean.isProducer() || (bean.isClassBean() && Stream
+    static boolean isAnnotated(BeanInfo bean, IndexView index) {
+        return bean.isProducer() || (bean.isClassBean() && !BuiltinScope.isIn(bean.getImplClazz().declaredAnnotations()) && Stream
                 .concat(JandexTypes.withSuperclasses(bean.getImplClazz(), index),
                         bean.getStereotypes().stream().map(StereotypeInfo::getTarget))
                 .anyMatch(it -> it.hasDeclaredAnnotation(ConfigScopeProcessor.SCOPE)));

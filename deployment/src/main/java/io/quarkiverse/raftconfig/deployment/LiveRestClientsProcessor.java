@@ -42,9 +42,7 @@ public final class LiveRestClientsProcessor {
                         && index.getIndex().getClassByName(it.declaration().asClass().name()) == null
                         && !hasSubResource(it.declaration().asClass(), index.getComputingIndex()))
                 .transform(it -> {
-                    it.remove(scope -> scope.name().equals(DotNames.APPLICATION_SCOPED)
-                            || scope.name().equals(DotNames.SINGLETON));
-                    it.add(ConfigScoped.class);
+                    LiveBeansProcessor.changeScope(it);
                     it.add(CountsCalls.class);
                 })));
         beans.produce(AdditionalBeanBuildItem.builder().addBeanClass(CLIENTS).setDefaultScope(DotNames.SINGLETON)

@@ -53,7 +53,7 @@ final class NameListings {
     }
 
     boolean areMadeBy(BeanInfo bean) {
-        Deque<Method> open = new ArrayDeque<>(creation(bean).map(Method::of).toList());
+        Deque<Method> open = new ArrayDeque<>(creation(bean, new HashSet<>()).map(Method::of).toList());
         Set<Method> seen = new HashSet<>(open);
         while (!open.isEmpty()) {
             Method method = open.pop();
@@ -66,7 +66,10 @@ final class NameListings {
     }
 
     /** The methods that ArC calls to create the bean, and its {@code @Dependent} beans. */
-    private Stream<MethodInfo> creation(BeanInfo bean) {
+    private Stream<MethodInfo> creation(BeanInfo bean, Set<BeanInfo> seen) {
+        if (!seen.add(bean)) {
+            return Stream.empty();
+        }
         AnnotationTarget target = bean.getTarget().orElse(null);
         Stream<MethodInfo> own = target instanceof ClassInfo type
                 ? JandexTypes.withSuperclasses(type, index).flatMap(it -> it.methods().stream())
@@ -76,7 +79,7 @@ final class NameListings {
         Stream<BeanInfo> others = Stream.concat(Stream.ofNullable(bean.getDeclaringBean()),
                 bean.getAllInjectionPoints().stream().filter(it -> !it.isDelegate())
                         .flatMap(it -> Stream.ofNullable(it.getResolvedBean())));
-        return Stream.concat(own, others.filter(it -> BuiltinScope.DEPENDENT.is(it.getScope())).flatMap(this::creation));
+        return Stream.concat(own, others.filter(it -> BuiltinScope.DEPENDENT.is(it.getScope())).flatMap(it -> creation(it, seen)));
     }
 
     /** A class may have inherited the method, and any class may implement one that is abstract. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+
 
 import io.quarkus.arc.Lock;
 import io.quarkus.deployment.index.IndexWrapper;
@@ -72,6 +74,9 @@ class BeanClassesTest {
         assertThat(why(Inheriting.class, true)).isEqualTo("its field count may have state");
         assertThat(why(Collecting.class, true)).isEqualTo("its field seen may have state");
         assertThat(why(Assigning.class, true)).isEqualTo("its field limit may have state");
+        assertThat(why(CountingStatically.class, true)).isEqualTo("its field count may have state");
+        assertThat(why(CountedByOthers.class, true)).contains("passes the instance to");
+        assertThat(why(Timed.class, true)).contains("Clock.instant()");
         assertThat(why(Rotating.class, true)).isEqualTo("its method drop() changes the content of a field");
     }
 
@@ -440,5 +445,35 @@ class BeanClassesTest {
     }
 
     static class Child extends Parent {
+    }
+
+    static class CountingStatically {
+        int count;
+
+        static void bump(CountingStatically counter) {
+            counter.count++;
+        }
+    }
+
+    static class CountedByOthers {
+        int count;
+
+        void next() {
+            Bumper.bump(this);
+        }
+    }
+
+    static class Bumper {
+        static void bump(CountedByOthers counter) {
+            counter.count++;
+        }
+    }
+
+    static class Timed {
+        final Instant startedAt;
+
+        Timed(Clock clock) {
+            startedAt = clock.instant();
+        }
     }
 }

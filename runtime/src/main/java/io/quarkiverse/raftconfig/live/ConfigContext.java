@@ -31,7 +31,6 @@ import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.source.Inputs;
 import io.quarkiverse.raftconfig.source.StalePlace;
-import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
@@ -120,19 +119,7 @@ public final class ConfigContext implements InjectableContext {
      */
     public @Nullable SmallRyeConfig heldConfig(Member into) {
         RunningConfig running = config;
-        if (running == null) {
-            return null;
-        }
-        boolean lasts = running.held().lastIn(into);
-        Creation creation = creation();
-        if ((lasts || (creation != null && creation.isMadeLive))
-                && running.held().in(running.state().get()) instanceof ImaginedState held) {
-            // A creation sees the held values already, but not their names.
-            Inputs inputs = lasts || creation == null ? null : creation.inputs;
-            return inputs == null ? running.values().configWith(running.held().namesIn(held), held)
-                    : running.values().configWith(running.held().namesIn(inputs.state()), null);
-        }
-        return null;
+        return running == null ? null : running.heldConfig(into, creation());
     }
 
     void followSoon() {

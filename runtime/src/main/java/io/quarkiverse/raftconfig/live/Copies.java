@@ -26,9 +26,9 @@ import io.quarkus.arc.InjectableBean;
  */
 final class Copies {
     private static final String START = "the start of the application";
+    private static final ThreadLocal<@Nullable Copier> OF_THREAD = new ThreadLocal<>();
 
     private final ConfigContext context;
-    private final ThreadLocal<@Nullable Copier> copier = new ThreadLocal<>();
     /** How many threads run such code, and one for the start. Usually none does, and a call needs only this. */
     private final AtomicInteger copiers = new AtomicInteger(1);
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
@@ -50,18 +50,13 @@ final class Copies {
         this.context = context;
     }
 
-    void startsOnThisThread() {
-        starter = Thread.currentThread();
-    }
-
     /**
-     * Hands over the calls so far, and from now on each new one.
+     * Called by the thread of the start, before its first observer.
      *
      * @param allReads whether it counts as a copy too if such code reads the configuration itself
      */
-    void begin(RunningConfig running, boolean allReads) {
-        config = running;
-        calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, running)));
+    void startsOnThisThread(RunningConfig running, boolean allReads) {
+        starter = Thread.currentThread();
         Map<String, String> lookedUp = running.keepers().placesOfUnknownLifetime();
         running.reads().onRead(name -> {
             String place = lookedUp.containsKey(name) ? lookedUp.get(name) : allReads && areMade() ? place() : null;
@@ -71,6 +66,12 @@ final class Copies {
         });
     }
 
+    /** Hands over the calls so far, and from now on each new one. */
+    void begin(RunningConfig running) {
+        config = running;
+        calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, running)));
+    }
+
     void startHasEnded() {
         isStarting = false;
         copiers.decrementAndGet();
@@ -78,17 +79,17 @@ final class Copies {
 
     /** Calls {@code code} on this thread. What it calls is a copy of {@code place}. */
     <T extends @Nullable Object> T by(String place, Callable<T> code) throws Exception {
-        Copier outer = copier.get();
-        copier.set(new Copier(place, context.creation()));
+        Copier outer = OF_THREAD.get();
+        OF_THREAD.set(new Copier(place, context.creation()));
         copiers.incrementAndGet();
         try {
             return code.call();
         } finally {
             copiers.decrementAndGet();
             if (outer == null) {
-                copier.remove();
+                OF_THREAD.remove();
             } else {
-                copier.set(outer);
+                OF_THREAD.set(outer);
             }
         }
     }
@@ -121,7 +122,7 @@ final class Copies {
 
     private @Nullable String place() {
         Creation during = context.creation();
-        Copier current = copier.get();
+        Copier current = OF_THREAD.get();
         if (current != null && current.during == during) {
             return current.place;
         }

@@ -104,7 +104,7 @@ public final class LiveMappings {
             if (everywhere && scope != RequestScoped.class && point.getMember() instanceof Method method
                     && Modifier.isPrivate(method.getModifiers())) {
                 // No interceptor sees what a private producer calls, so it counts as having read the whole mapping.
-                Unchecked.supplier(() -> ConfigContext.ofApplication().copying(
+                var unused = Unchecked.supplier(() -> ConfigContext.ofApplication().copying(
                         method.getDeclaringClass().getName() + "#" + method.getName() + "()", scope == Dependent.class,
                         () -> ClientProxy.unwrap(proxy))).get();
             }

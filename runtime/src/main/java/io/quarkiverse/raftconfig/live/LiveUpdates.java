@@ -41,7 +41,7 @@ public class LiveUpdates implements LivePart {
 
     private final ConfigContext context = ConfigContext.ofApplication();
     private final List<FollowedSetting<?>> settings = new CopyOnWriteArrayList<>();
-    /** For the settings and for {@link #eachSecond}. It never blocks. */
+    /** For the settings and for {@link #eachSecond}. A setting may block it briefly. */
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> thread("live", task));
     /** For constructors and disposers, which may block. */
     private final ExecutorService workers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, THREAD_SECONDS, TimeUnit.SECONDS,
@@ -71,18 +71,21 @@ public class LiveUpdates implements LivePart {
         return Objects.requireNonNull(context.config());
     }
 
-    /** Called before all other observers of the start. */
-    public void startsOnThisThread() {
-        context.copies().startsOnThisThread();
+    /**
+     * Called before all other observers of the start.
+     *
+     * @param hasSetting whether the application has the setting {@code live}
+     */
+    public void startsOnThisThread(RunningConfig config, boolean hasSetting) {
+        context.copies().startsOnThisThread(config, hasSetting);
     }
 
     /**
      * Called before the application's own observers of the start.
      *
      * @param allMappings whether each injected mapping follows, and not only those of {@link ConfigScoped} beans
-     * @param hasSetting whether the application has the setting {@code live}
      */
-    public void begin(RunningConfig config, boolean allMappings, boolean hasSetting) {
+    public void begin(RunningConfig config, boolean allMappings) {
         context.use(config, this::catchUp);
         Arc.container().select(LiveExtension.class)
                 .forEach(part -> part.start().forEach(it -> settings.add(new FollowedSetting<>(it))));
@@ -90,7 +93,7 @@ public class LiveUpdates implements LivePart {
         // Replaces what was created before the configuration was complete.
         inRequest(() -> context.follow(null));
         beans(it -> allMappings && Creation.isMapping(it) && Creation.isMadeLive(it)).forEach(context::createFirst);
-        context.copies().begin(config, hasSetting);
+        context.copies().begin(config);
     }
 
     /**

@@ -1,6 +1,10 @@
 package io.quarkiverse.raftconfig.live;
 
+import java.lang.reflect.Member;
+import java.util.Set;
 import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.schema.HeldValues;
 import io.quarkiverse.raftconfig.schema.Keepers;
@@ -10,6 +14,7 @@ import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.SeenReads;
 import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.SeenState;
+import io.smallrye.config.SmallRyeConfig;
 
 /**
  * The complete configuration of an application that has a node.
@@ -26,9 +31,25 @@ public record RunningConfig(RaftConfigSource source, Supplier<SeenState> state, 
 
     /** A new instance of a mapping, for {@code creation}. */
     Object mapped(Class<?> type, String prefix, Creation creation) {
+        Set<String> names = heldNames(creation);
+        return names == null ? values.mapped(type, prefix) : values.mapped(type, prefix, names);
+    }
+
+    /** See {@link ConfigContext#heldConfig}. */
+    @Nullable
+    SmallRyeConfig heldConfig(Member into, @Nullable Creation creation) {
+        if (held.lastsIn(into, creation != null)) {
+            return held.in(state.get()) instanceof ImaginedState kept ? values.configWith(held.namesIn(kept), kept) : null;
+        }
+        Set<String> names = creation == null ? null : heldNames(creation);
+        return names == null ? null : values.configWith(names, null);
+    }
+
+    /** A creation sees the held values, but the names of the newest state. Null if these are right for it. */
+    private @Nullable Set<String> heldNames(Creation creation) {
         return creation.isMadeLive && creation.inputs != null && held.in(state.get()) instanceof ImaginedState
-                ? values.mapped(type, prefix, held.namesIn(creation.inputs.state()))
-                : values.mapped(type, prefix);
+                ? held.namesIn(creation.inputs.state())
+                : null;
     }
 
     /** The newest state. The configuration has cached its names, or those of a later one. */

@@ -103,11 +103,14 @@ public final class StayingBeans {
         destroy(holder(bean), true);
     }
 
-    /**
-     * As in the application context, these instances can call each other until all are destroyed. A later call gets a new one.
-     */
-    public void destroy() {
+    /** As in the application context, other beans can still call these instances, and find their state. */
+    public void destroyInstances() {
         holders.values().forEach(it -> destroy(it, false));
+    }
+
+    /** A later call gets a new instance. */
+    void destroy() {
+        destroyInstances();
         holders.values().forEach(it -> destroy(it, true));
     }
 

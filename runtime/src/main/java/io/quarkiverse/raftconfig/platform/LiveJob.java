@@ -25,6 +25,8 @@ final class LiveJob {
 
     /** The scheduler looks for due jobs once a second, and ignores smaller units. */
     private static final Duration TICK = Duration.ofSeconds(1);
+    /** After that, the job is reported as one that has not followed. */
+    private static final int CHANGE_SECONDS_MAX = 10;
 
     /** The attributes that follow, without expressions. A job that is off has neither {@code cron} nor {@code every}. */
     record Times(String cron, @Nullable Duration every, String timeZone, String overdueGracePeriod) {
@@ -76,7 +78,7 @@ final class LiveJob {
         // A value can change between the starts of the scheduler and of this job. The text of a trigger has its schedule.
         if (!begin(times) || !String.valueOf(wanted).equals(String.valueOf(trigger))) {
             CompletableFuture.runAsync(() -> change(times, wanted), scheduler.thread())
-                    .completeOnTimeout(null, TICK.toMillis(), TimeUnit.MILLISECONDS).join();
+                    .orTimeout(CHANGE_SECONDS_MAX, TimeUnit.SECONDS).join();
         }
     }
 

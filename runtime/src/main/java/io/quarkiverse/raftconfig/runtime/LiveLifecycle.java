@@ -29,15 +29,15 @@ public class LiveLifecycle {
         this.updates = updates;
     }
 
-    void noteThread(@Observes @Priority(Integer.MIN_VALUE) StartupEvent event) {
-        updates.startsOnThisThread();
+    void watchStart(@Observes @Priority(Integer.MIN_VALUE) StartupEvent event, RaftConfigBuildTimeConfig config) {
+        RaftConfigHolder.ifRunning(node -> updates.startsOnThisThread(node.application().forBeans(), config.live().isPresent()));
     }
 
     /** After the scheduler has started. */
     void begin(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) StartupEvent event, RaftConfigBuildTimeConfig config) {
         RaftConfigHolder.ifRunning(node -> {
             Running application = node.application();
-            updates.begin(application.forBeans(), config.follows(Live.MAPPINGS), config.live().isPresent());
+            updates.begin(application.forBeans(), config.follows(Live.MAPPINGS));
             application.parts().add(updates);
         });
     }
@@ -60,7 +60,7 @@ public class LiveLifecycle {
 
     /** What these beans own may still call {@code @ApplicationScoped} beans when it is destroyed. */
     void destroyStaying(@Observes @Priority(Integer.MAX_VALUE) @BeforeDestroyed(ApplicationScoped.class) Object event) {
-        ConfigContext.ofApplication().staying().destroy();
+        ConfigContext.ofApplication().staying().destroyInstances();
     }
 
     /** ArC does not destroy the contexts of extensions. This comes late, because other beans may use these until their end. */

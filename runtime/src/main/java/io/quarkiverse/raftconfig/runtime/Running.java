@@ -32,7 +32,7 @@ import io.quarkus.arc.InstanceHandle;
 import io.smallrye.config.SmallRyeConfig;
 
 /** The application can be asked about values: by writes on this node, by the HTTP API, and by other nodes. */
-record Running(Configured configured, PropertyUses uses, Keepers keepers, OldValues oldValues, Shadows shadows,
+record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldValues held, OldValues oldValues, Shadows shadows,
         ImaginedConfig imagined) implements StartPhase {
 
     static Running of(Configured configured) {
@@ -56,7 +56,7 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, OldVal
         if (tie != null) {
             RaftConfigLog.LOG.sameOrdinal(String.valueOf(tie.source()), tie.ordinal(), tie.name());
         }
-        return new Running(configured, uses, keepers, oldValues, shadows, imagined);
+        return new Running(configured, uses, keepers, new HeldValues(schema, uses, keepers, imagined), oldValues, shadows, imagined);
     }
 
     /** None if the application has stopped meanwhile. */
@@ -90,7 +90,7 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, OldVal
     /** What beans and settings need to follow changes. */
     RunningConfig forBeans() {
         return new RunningConfig(booting().source(), booting().values().state(), configured.liveValues(),
-                booting().reads().reads(), keepers, new HeldValues(booting().schema(), uses, keepers, imagined),
+                booting().reads().reads(), keepers, held,
                 configured.classes());
     }
 

@@ -2,8 +2,10 @@ package io.quarkiverse.raftconfig.schema;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Member;
-import java.util.List;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +26,8 @@ public final class HeldValues {
     private final ImaginedConfig config;
     /** The members, as {@code class#member}, into which values are injected that last until a restart. */
     private final Set<String> lasting;
+    /** Those of {@code @Dependent} classes that both a bean that stays and one that follows inject. */
+    private final Set<String> sometimesLasting;
     private volatile @Nullable View last;
 
     private record View(SeenState newest, int copies, ApplicationState held) {
@@ -33,10 +37,13 @@ public final class HeldValues {
         this.uses = uses;
         this.keepers = keepers;
         this.config = config;
-        this.lasting = !keepers.start().holdsNames() ? Set.of()
-                : schema.declarations().stream()
-                        .filter(it -> it.has(Trait.INJECTED) && !it.live() && !it.has(Trait.LIFETIME_UNKNOWN))
-                        .map(it -> it.declaredBy().replaceFirst("\\(.*", "")).collect(Collectors.toSet());
+        this.lasting = members(schema, it -> !it.live() && !it.has(Trait.LIFETIME_UNKNOWN));
+        this.sometimesLasting = members(schema, it -> it.has(Trait.ALSO_KEPT));
+    }
+
+    private static Set<String> members(Schema schema, Predicate<Declaration> which) {
+        return schema.declarations().stream().filter(it -> it.has(Trait.INJECTED) && which.test(it))
+                .map(it -> it.declaredBy().split("\\(", -1)[0]).collect(Collectors.toSet());
     }
 
     /** The state that the application has read first. */
@@ -64,22 +71,26 @@ public final class HeldValues {
         if (!changed.isEmpty()) {
             uses.readers();
         }
-        ImaginedState held = now;
+        ImaginedState held = null;
         for (String name : changed) {
-            List<Keepers.Keeper> found = keepers.of(Name.of(name).withoutProfile());
-            if (!found.isEmpty()) {
-                // Later copies have seen the held value, so any of them will do.
-                Copy copy = found.stream().anyMatch(it -> it.copy() == null) ? null : found.get(0).copy();
-                held = held.with(name, copy == null ? atStart() : copy.stored());
+            // The first keeper decides. One that has asked for the value later may have seen a newer one.
+            Optional<ImaginedState> kept = keepers.of(Name.of(name).withoutProfile()).stream().map(Keepers.Keeper::copy)
+                    .map(copy -> copy == null ? atStart() : copy.stored()).min(Comparator.comparingLong(ImaginedState::revision));
+            if (kept.isPresent()) {
+                held = (held == null ? now : held).with(name, kept.get());
             }
         }
-        return held == now ? newest : held;
+        return held == null ? newest : held;
     }
 
-    /** Whether the values that are injected into {@code member} last until a restart, and must be the held ones. */
-    public boolean lastIn(Member member) {
-        return lasting.contains(member.getDeclaringClass().getName() + "#"
-                + (member instanceof Constructor ? "<init>" : member.getName()));
+    /**
+     * Whether a value that is injected into {@code member} lasts until a restart.
+     *
+     * @param isOfFollowingBean whether the value is injected while a bean that follows changes is created
+     */
+    public boolean lastsIn(Member member, boolean isOfFollowingBean) {
+        String place = member.getDeclaringClass().getName() + "#" + (member instanceof Constructor ? "<init>" : member.getName());
+        return lasting.contains(place) || (!isOfFollowingBean && sometimesLasting.contains(place));
     }
 
     /** The names that the configuration would list in {@code held}. It has cached those of the newest state. */

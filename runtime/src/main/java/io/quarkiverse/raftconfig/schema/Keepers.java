@@ -64,7 +64,7 @@ public final class Keepers {
         calls.add(copy);
     }
 
-    /** Only the first read of a name counts. It is ignored as long as nothing follows that name. */
+    /** Only the first read of a name counts. It is ignored as long as nothing else gets new values of that name. */
     public void addRead(String name, Supplier<Copy> copy) {
         if (!reads.containsKey(name)) {
             reads.putIfAbsent(name, copy.get());
@@ -109,12 +109,22 @@ public final class Keepers {
             readBy(reader, declared).forEach(place -> found.add(new Keeper(place, reader, null, null)));
         }
         Copy read = reads.get(reader);
-        // A declared keeper explains the read. And Quarkus itself reads its settings at any time.
-        if (read != null && found.size() == before && isFollowed(reader)
-                && declared.stream().noneMatch(it -> it.has(Trait.SETTING))) {
+        // Another keeper explains the read.
+        if (read != null && found.size() == before && isCopy(reader, declared)) {
             found.add(new Keeper(read.place(), reader, null, read));
         }
         calls.stream().filter(it -> it.names().test(reader)).forEach(it -> found.add(new Keeper(it.place(), reader, null, it)));
+    }
+
+    /** Whether a read of {@code name} by code whose results last was that code's own. */
+    private boolean isCopy(String name, List<Declaration> declared) {
+        if (declared.stream().anyMatch(it -> it.has(Trait.SETTING)) || !readers.stepsReading(name).isEmpty()) {
+            // Quarkus itself reads its settings and the schedules of jobs during the start.
+            return false;
+        } else if (declared.stream().anyMatch(it -> it.has(Trait.LIFETIME_UNKNOWN))) {
+            return isFollowed(name);
+        }
+        return declared.isEmpty() ? isFollowed(name) || isReadOften(name) : declared.stream().anyMatch(Declaration::live);
     }
 
     private boolean keeps(Declaration place) {

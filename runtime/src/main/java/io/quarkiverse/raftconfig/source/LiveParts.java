@@ -47,7 +47,7 @@ public final class LiveParts {
      * the node stops first.
      */
     public CompletableFuture<Void> catchUp() {
-        return CompletableFuture.supplyAsync(() -> follow(state.get()), notifier).thenCompose(followed -> followed);
+        return CompletableFuture.completedFuture(state).thenComposeAsync(newest -> follow(newest.get()), notifier);
     }
 
     /**

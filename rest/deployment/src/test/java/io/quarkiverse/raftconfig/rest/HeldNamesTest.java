@@ -8,9 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 import jakarta.annotation.PostConstruct;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
@@ -22,6 +25,7 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.ext.Provider;
 
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.ConfigValue;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.AfterEach;
@@ -79,6 +83,12 @@ class HeldNamesTest {
     Motto motto;
     @Inject
     Wiring wiring;
+    @Inject
+    Reader reader;
+    @Inject
+    ModeReader modeReader;
+    @Inject
+    Framed framed;
 
     @AfterEach
     void deployedValues() {
@@ -157,6 +167,41 @@ class HeldNamesTest {
         assertRestart(put("sign.size", "9"), START);
 
         assertThat(sign.size()).isEqualTo(wiring.size()).isEqualTo(1);
+    }
+
+    @Test
+    void soIsWhatAnEarlyObserverOrAFieldInitializerHasRead() {
+        assertThat(reader.font()).isEqualTo("serif");
+
+        assertRestart(put("sign.early", "9"), START);
+        assertRestart(put("sign.font", "bold"), Reader.class.getName());
+    }
+
+    @Test
+    void aLaterReadDoesNotReleaseAHeldName() {
+        assertRestart(put("scanner.mode", "deep"), START);
+
+        assertThat(modeReader.mode()).isEqualTo("deep");
+        assertLive(put("scanner.label", "new"));
+
+        assertThat(scanner.mode()).isEqualTo("quick");
+    }
+
+    @Test
+    void aSwitchThatTheStartAndEachRequestAskForNamesTheStart() {
+        IntStream.range(0, 5).forEach(request -> ConfigProvider.getConfig().getOptionalValue("wired.by-name", Boolean.class));
+
+        JsonPath response = put("wired.by-name", "true");
+
+        assertThat(response.getString("effect")).isEqualTo("live");
+        assertThat(response.getList("keptBy")).containsExactly(START);
+    }
+
+    @Test
+    void aDependentBeanOfBothKindsOfBeansGetsTheHeldValue() {
+        assertRestart(put("frame.width", "9"), Frame.class.getName() + "#width");
+
+        assertThat(framed.width()).isEqualTo(sign.width()).isEqualTo(1);
     }
 
     @Test
@@ -242,6 +287,10 @@ class HeldNamesTest {
         @WithDefault("false")
         boolean enabled();
 
+        /** The start reads it, and later a bean by its name. */
+        @WithDefault("quick")
+        String mode();
+
         /** Only requests read it. */
         @WithDefault("old")
         String label();
@@ -275,6 +324,12 @@ class HeldNamesTest {
             isWired = scanner.enabled();
             assertThat(search.depth() + scanner.rules().size()).isEqualTo(2);
             size = config.getOptionalValue("sign.size", Integer.class).orElse(1);
+            assertThat(scanner.mode()).isEqualTo("quick");
+            assertThat(config.getOptionalValue("wired.by-name", Boolean.class)).isEmpty();
+        }
+
+        void early(@Observes @Priority(10) StartupEvent event, Config config) {
+            assertThat(config.getOptionalValue("sign.early", Integer.class)).isEmpty();
         }
 
         boolean isWired() {
@@ -330,6 +385,16 @@ class HeldNamesTest {
         int held;
         @ConfigProperty(name = "tried.free", defaultValue = "1")
         int free;
+        @ConfigProperty(name = "sign.early", defaultValue = "1")
+        int early;
+        @ConfigProperty(name = "sign.font", defaultValue = "serif")
+        String font;
+        @Inject
+        Frame frame;
+
+        int width() {
+            return frame.width;
+        }
 
         String text() {
             return text + " " + color + " " + tags + " " + pause;
@@ -369,6 +434,46 @@ class HeldNamesTest {
 
         String next() {
             return tags + " " + pause + " " + rawPause.getValue() + " " + newestPause.get() + " " + ++count;
+        }
+    }
+
+    @Dependent
+    static class Frame {
+        @ConfigProperty(name = "frame.width", defaultValue = "1")
+        int width;
+    }
+
+    @ApplicationScoped
+    static class Framed {
+        @Inject
+        Frame frame;
+        private int calls;
+
+        int width() {
+            return ++calls * frame.width;
+        }
+    }
+
+    @ApplicationScoped
+    static class Reader {
+        private final String font = ConfigProvider.getConfig().getOptionalValue("sign.font", String.class).orElse("serif");
+
+        String font() {
+            return font;
+        }
+    }
+
+    @ApplicationScoped
+    static class ModeReader {
+        private String mode;
+
+        @PostConstruct
+        void read() {
+            mode = ConfigProvider.getConfig().getValue("scanner.mode", String.class);
+        }
+
+        String mode() {
+            return mode;
         }
     }
 
