@@ -100,7 +100,8 @@ public final class LiveBeansProcessor {
         }
         StayingBeansBuildItem staying = new StayingBeansBuildItem(reasons.keySet(), withLastingResults);
         if (config.follows(Live.BEANS)) {
-            logBeansThatStay(beans, reasons, classes, new LivePoints(beans, staying, index.getComputingIndex(), config.follows(Live.MAPPINGS)));
+            logBeansThatStay(beans, reasons, classes,
+                    new LivePoints(beans, staying, index.getComputingIndex(), config.follows(Live.MAPPINGS)));
         }
         for (String name : config.liveExclude().orElse(List.of())) {
             if (beans.stream()

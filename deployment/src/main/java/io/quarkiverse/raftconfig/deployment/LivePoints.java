@@ -132,10 +132,11 @@ final class LivePoints {
 
     /** Whether the application has given {@code bean} the scope, and not the setting {@code live}. */
     static boolean isAnnotated(BeanInfo bean, IndexView index) {
-        return bean.isProducer() || (bean.isClassBean() && !BuiltinScope.isIn(bean.getImplClazz().declaredAnnotations()) && Stream
-                .concat(JandexTypes.withSuperclasses(bean.getImplClazz(), index),
-                        bean.getStereotypes().stream().map(StereotypeInfo::getTarget))
-                .anyMatch(it -> it.hasDeclaredAnnotation(ConfigScopeProcessor.SCOPE)));
+        return bean.isProducer() || (bean.isClassBean() && !BuiltinScope.isIn(bean.getImplClazz().declaredAnnotations())
+                && Stream
+                        .concat(JandexTypes.withSuperclasses(bean.getImplClazz(), index),
+                                bean.getStereotypes().stream().map(StereotypeInfo::getTarget))
+                        .anyMatch(it -> it.hasDeclaredAnnotation(ConfigScopeProcessor.SCOPE)));
     }
 
     private static boolean isOfRequest(BeanInfo bean) {

@@ -30,7 +30,8 @@ import io.quarkus.deployment.util.IoUtil;
 
 /**
  * Finds out whether the creation of a bean lists the names of the configuration. SmallRye Config answers that from a cache, so
- * no config source or interceptor sees it at run time. This follows the calls of the creation through the application's classes.
+ * no config source or interceptor sees it at run time. This follows the calls of the creation through the application's
+ * classes.
  */
 final class NameListings {
     private static final Set<String> CONFIGS = Set.of("org/eclipse/microprofile/config/Config", "io/smallrye/config/Config",
@@ -79,7 +80,8 @@ final class NameListings {
         Stream<BeanInfo> others = Stream.concat(Stream.ofNullable(bean.getDeclaringBean()),
                 bean.getAllInjectionPoints().stream().filter(it -> !it.isDelegate())
                         .flatMap(it -> Stream.ofNullable(it.getResolvedBean())));
-        return Stream.concat(own, others.filter(it -> BuiltinScope.DEPENDENT.is(it.getScope())).flatMap(it -> creation(it, seen)));
+        return Stream.concat(own,
+                others.filter(it -> BuiltinScope.DEPENDENT.is(it.getScope())).flatMap(it -> creation(it, seen)));
     }
 
     /** A class may have inherited the method, and any class may implement one that is abstract. */
@@ -109,7 +111,8 @@ final class NameListings {
         if (bytes != null) {
             new ClassReader(bytes).accept(new ClassVisitor(Opcodes.ASM9) {
                 @Override
-                public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] throwing) {
+                public MethodVisitor visitMethod(int access, String name, String descriptor, String signature,
+                        String[] throwing) {
                     return new Collector(methods.computeIfAbsent(new Method(owner, name, descriptor), it -> new ArrayList<>()));
                 }
             }, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);

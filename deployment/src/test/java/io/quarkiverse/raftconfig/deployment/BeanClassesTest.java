@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-
 import io.quarkus.arc.Lock;
 import io.quarkus.deployment.index.IndexWrapper;
 import io.quarkus.deployment.index.PersistentClassIndex;

@@ -235,7 +235,8 @@ class ConfigScopedTest {
 
         // when it has taken too long, then the other beans change
         skipSecondsUntil(() -> produced.get().equals("with the hang"));
-        assertThat(parts.stale().stream().map(StalePlace::description)).singleElement().asString().contains("has not ended within 30 seconds");
+        assertThat(parts.stale().stream().map(StalePlace::description)).singleElement().asString()
+                .contains("has not ended within 30 seconds");
 
         // and it is not repeated while it hangs, and the correction arrives
         skipSeconds(100);
@@ -386,7 +387,8 @@ class ConfigScopedTest {
         write("fragile.mode", "usable");
 
         assertThatThrownBy(() -> store.apply(Changes.none().put("fragile.mode", "throw").put("produced.text", "too"), AWAITING))
-                .isInstanceOfSatisfying(NotFollowed.class, it -> assertThat(it.revision()).isEqualTo(store.snapshot().revision()))
+                .isInstanceOfSatisfying(NotFollowed.class,
+                        it -> assertThat(it.revision()).isEqualTo(store.snapshot().revision()))
                 .hasMessageContaining(Fragile.class.getName() + " can't use fragile.mode (").hasMessageNotContaining("throw");
 
         // and a write of another name is not blamed for it, nor is the correction

@@ -101,8 +101,10 @@ class ArchitectureTest {
                         MICROPROFILE_CONFIG, VALIDATION,
                         "io.smallrye.common.net..", "org.pcollections..", "io.smallrye.common.expression..",
                         "io.quarkus.arc.impl..", "io.quarkus.runtime"));
-        arrows.put(".live", List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("state"), ours("trial"), SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
-                MUTINY, "io.quarkus.arc..", "jakarta.."));
+        arrows.put(".live",
+                List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("state"), ours("trial"), SMALLRYE_CONFIG,
+                        MICROPROFILE_CONFIG,
+                        MUTINY, "io.quarkus.arc..", "jakarta.."));
         arrows.put(".platform",
                 List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("live"), MUTINY, "io.quarkus.cache..",
                         SMALLRYE_CONFIG, MICROPROFILE_CONFIG,

@@ -30,7 +30,8 @@ public class LiveLifecycle {
     }
 
     void watchStart(@Observes @Priority(Integer.MIN_VALUE) StartupEvent event, RaftConfigBuildTimeConfig config) {
-        RaftConfigHolder.ifRunning(node -> updates.startsOnThisThread(node.application().forBeans(), config.live().isPresent()));
+        RaftConfigHolder
+                .ifRunning(node -> updates.startsOnThisThread(node.application().forBeans(), config.live().isPresent()));
     }
 
     /** After the scheduler has started. */

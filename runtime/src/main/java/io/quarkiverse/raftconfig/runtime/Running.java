@@ -56,7 +56,8 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
         if (tie != null) {
             RaftConfigLog.LOG.sameOrdinal(String.valueOf(tie.source()), tie.ordinal(), tie.name());
         }
-        return new Running(configured, uses, keepers, new HeldValues(schema, uses, keepers, imagined), oldValues, shadows, imagined);
+        return new Running(configured, uses, keepers, new HeldValues(schema, uses, keepers, imagined), oldValues, shadows,
+                imagined);
     }
 
     /** None if the application has stopped meanwhile. */

@@ -75,7 +75,8 @@ public final class HeldValues {
         for (String name : changed) {
             // The first keeper decides. One that has asked for the value later may have seen a newer one.
             Optional<ImaginedState> kept = keepers.of(Name.of(name).withoutProfile()).stream().map(Keepers.Keeper::copy)
-                    .map(copy -> copy == null ? atStart() : copy.stored()).min(Comparator.comparingLong(ImaginedState::revision));
+                    .map(copy -> copy == null ? atStart() : copy.stored())
+                    .min(Comparator.comparingLong(ImaginedState::revision));
             if (kept.isPresent()) {
                 held = (held == null ? now : held).with(name, kept.get());
             }
@@ -89,7 +90,8 @@ public final class HeldValues {
      * @param isOfFollowingBean whether the value is injected while a bean that follows changes is created
      */
     public boolean lastsIn(Member member, boolean isOfFollowingBean) {
-        String place = member.getDeclaringClass().getName() + "#" + (member instanceof Constructor ? "<init>" : member.getName());
+        String place = member.getDeclaringClass().getName() + "#"
+                + (member instanceof Constructor ? "<init>" : member.getName());
         return lasting.contains(place) || (!isOfFollowingBean && sometimesLasting.contains(place));
     }
 

@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
 
 /** Shows whether and when the application on this node uses a property. */
 record EffectViews(PropertyUses uses, OldValues oldValues, Shadows shadows, NameRules names) {
+
     /** Stands for the new value of a secret. Otherwise a dry run would show whether a guessed value is correct. */
     private static final String UNKNOWN = "\0";
 
@@ -68,7 +69,8 @@ record EffectViews(PropertyUses uses, OldValues oldValues, Shadows shadows, Name
 
         /** Adds what would override {@code property} after the write. */
         void addShadow(ObjectNode view, Property property) {
-            EffectViews.addShadow(view, property, shadows.winnerIn(after(), property, Name.of(property.name()).withoutProfile()));
+            EffectViews.addShadow(view, property,
+                    shadows.winnerIn(after(), property, Name.of(property.name()).withoutProfile()));
         }
 
         /** Most writes never need it. */

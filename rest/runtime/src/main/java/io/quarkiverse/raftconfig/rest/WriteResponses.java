@@ -213,7 +213,9 @@ final class WriteResponses {
         });
     }
 
-    /** If a request has changed nothing, the revision is that of another write, perhaps of names that the caller may not read. */
+    /**
+     * If a request has changed nothing, the revision is that of another write, perhaps of names that the caller may not read.
+     */
     private static void addRejections(ObjectNode view, NodeId node, List<RejectedValues> rejected, Caller caller) {
         for (RejectedValues place : rejected) {
             List<String> readable = place.names().stream().filter(it -> caller.rights().cover(Right.READ, it)).toList();
