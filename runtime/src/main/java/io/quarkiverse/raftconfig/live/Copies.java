@@ -60,7 +60,7 @@ final class Copies {
         Map<String, String> lookedUp = running.keepers().placesOfUnknownLifetime();
         running.reads().onRead(name -> {
             String place = lookedUp.containsKey(name) ? lookedUp.get(name) : allReads && areMade() ? place() : null;
-            if (place != null) {
+            if (place != null && !(lookedUp.containsKey(name) && isCreatingProxy())) {
                 running.keepers().addRead(name, () -> copy(place, name::equals, running.state().get().imagined(), running));
             }
         });
@@ -135,6 +135,12 @@ final class Copies {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.dropWhile(it -> !isOfProxy(it)).takeWhile(Copies::isOfProxy)
                         .flatMap(it -> Stream.ofNullable(prefixes.get(it.getMethodName()))).findFirst().orElse(""));
+    }
+
+    /** A proxy runs the constructor of its bean, and never uses the result. That of a REST client creates its filters. */
+    private static boolean isCreatingProxy() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.anyMatch(it -> isOfProxy(it) && it.getMethodName().equals("<init>")));
     }
 
     private static boolean isOfProxy(StackWalker.StackFrame frame) {
