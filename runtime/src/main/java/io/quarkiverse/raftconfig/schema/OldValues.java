@@ -92,6 +92,14 @@ public final class OldValues {
         }
     }
 
+    /** A dry run, and the response to a write, ask before {@link #changed} is called. */
+    private synchronized void noteCreatedSinceLastChange() {
+        SeenState before = last;
+        if (before != null) {
+            noteCreated(before::imagined);
+        }
+    }
+
     private void noteCreated(Supplier<ImaginedState> state) {
         ImaginedState then = null;
         for (Map.Entry<String, List<BooleanSupplier>> type : missing.entrySet()) {
@@ -132,6 +140,7 @@ public final class OldValues {
      */
     public SortedSet<String> places(String name, Supplier<ImaginedState> stored) {
         uses.readers();
+        noteCreatedSinceLastChange();
         return keepers.of(name).stream().filter(it -> hasOtherValue(it, name, stored.get())).map(Keepers.Keeper::place)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
