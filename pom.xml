@@ -865,6 +865,14 @@
             </properties>
         </profile>
         <profile>
+            <!-- Nothing but the twins, on a newer Quarkus than the extension is built with:
+                 ./mvnw verify -Ptwins-on-newer-quarkus -pl integration-tests/twins/live -am -->
+            <id>twins-on-newer-quarkus</id>
+            <properties>
+                <skipTests>true</skipTests>
+            </properties>
+        </profile>
+        <profile>
             <!-- In CI the format is checked, not made, and no warning is let through. -->
             <id>ci</id>
             <activation>

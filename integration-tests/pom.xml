@@ -17,6 +17,7 @@
         <module>secured</module>
         <module>starts</module>
         <module>live</module>
+        <module>twins</module>
         <module>cluster</module>
         <module>benchmarks</module>
         <module>console</module>

@@ -1,0 +1,122 @@
+package io.quarkiverse.raftconfig.it.twins;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A property that the tests change, and what the response must say.
+ *
+ * @param values has {@code #} in place of a number that differs in each round
+ * @param place a part of the name of the place that does not follow; empty if all follow
+ */
+record Change(String name, String values, Kind kind, String place) {
+
+    static final boolean HAS_MESSAGING_AND_REDIS = Boolean
+            .parseBoolean(System.getProperty("twins.messaging-and-redis", "true"));
+
+    /** The answers to a new value. Beans that are created late exist from the second round on. */
+    enum Kind {
+        FOLLOWS,
+        /** A bean lists the names, and nothing reads this one. The bean follows, but that is not known before. */
+        LISTED,
+        /** Its only reader stays. */
+        KEPT,
+        /** One reader follows, and another one stays. */
+        SHARED,
+        /** As {@link #KEPT}, in a bean that is created late. With {@code all}, that gets the value of its creation. */
+        KEPT_LATE,
+        /** As {@link #SHARED}, with such a bean. */
+        SHARED_LATE,
+        /** It follows until a bean that is created late copies it. */
+        COPIED_LATE,
+        /** Not even a restart brings the stored value. */
+        IGNORED;
+
+        boolean isKept(boolean isSafe, boolean lateBeansExist) {
+            return switch (this) {
+                case FOLLOWS, LISTED, IGNORED -> false;
+                case KEPT, SHARED -> true;
+                case KEPT_LATE, SHARED_LATE -> isSafe || lateBeansExist;
+                case COPIED_LATE -> lateBeansExist;
+            };
+        }
+
+        String effect(boolean isSafe, boolean lateBeansExist) {
+            return switch (this) {
+                case FOLLOWS -> "live";
+                case LISTED, IGNORED -> "unused";
+                case KEPT, KEPT_LATE -> "restart";
+                case SHARED, SHARED_LATE, COPIED_LATE -> isSafe && isKept(isSafe, lateBeansExist) ? "restart" : "live";
+            };
+        }
+    }
+
+    static List<Change> all() {
+        List<Change> changes = new ArrayList<>(List.of(
+                follows("hello.text", "text#"),
+                // Clients
+                follows("patient.path", "text#"),
+                follows("anywhere.tenant", "text#"),
+                follows("filter.tenant", "text#"),
+                follows("per-request.path", "text#"),
+                follows("farewell.path", "text#"),
+                new Change("stamp.text", "text#", Kind.IGNORED, "Stamp#text"),
+                // Jobs
+                follows("report.every", "#h"),
+                follows("paused.every", "#s"),
+                // Owners
+                kept("dispatcher.name", "text#", "Dispatcher#name"),
+                kept("greeter.word", "text#", "PlainGreeter#word"),
+                kept("sessions.user", "text#", "Sessions#user"),
+                kept("tank.liters", "#", "Tank"),
+                kept("tickets.prefix", "text#", "Tickets#prefix"),
+                // Readers
+                follows("door.sign", "text#"),
+                kept("excluded.text", "text#", "Excluded#text"),
+                follows("hours.opens", "#"),
+                follows("matcher.pattern", "text#"),
+                shared("scan.deep", "true", "the start"),
+                shared("mail.host", "text#", "Producers"),
+                kept("label.text", "text#", "Producers#text"),
+                shared("quota.limit", "#", "Counter#limit"),
+                new Change("archive.days", "#", Kind.SHARED_LATE, "Archive#days"),
+                new Change("archive.folder", "text#", Kind.KEPT_LATE, "Archive#folder"),
+                new Change("maps.zoom", "#", Kind.COPIED_LATE, "Atlas"),
+                // Caches
+                follows("rates.expiry", "#h"),
+                kept("prices.currency", "text#", "Prices"),
+                shared("tax.percent", "#", "Totals"),
+                shared("shipping.cents", "#", "Totals"),
+                // ScopedBeans
+                follows("scoped.poller", "text#"),
+                new Change("scoped.features.new", "text#", Kind.LISTED, ""),
+                follows("scoped.till", "text#"),
+                follows("scoped.connection", "text#")));
+        if (HAS_MESSAGING_AND_REDIS) {
+            changes.add(kept("orders.warehouse", "text#", "Orders#warehouse"));
+        }
+        return changes;
+    }
+
+    /** Never the deployed one. Rounds are counted from 1. */
+    String value(int round) {
+        return values.replace("#", String.valueOf(round + 1));
+    }
+
+    /** Whether only the twins with the extension have this property, observation or event. */
+    static boolean isScoped(String name) {
+        return name.startsWith("scoped.");
+    }
+
+    private static Change follows(String name, String values) {
+        return new Change(name, values, Kind.FOLLOWS, "");
+    }
+
+    private static Change shared(String name, String values, String place) {
+        return new Change(name, values, Kind.SHARED, place);
+    }
+
+    private static Change kept(String name, String values, String place) {
+        return new Change(name, values, Kind.KEPT, place);
+    }
+}

@@ -1,0 +1,123 @@
+package io.quarkiverse.raftconfig.it.twins;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+import io.quarkus.cache.Cache;
+import io.quarkus.cache.CacheName;
+import io.quarkus.cache.CacheResult;
+import io.quarkus.cache.CaffeineCache;
+import io.smallrye.config.ConfigMapping;
+import io.smallrye.mutiny.Uni;
+
+@Singleton
+class Caches implements Shapes {
+    /** Longer than the deployed {@code rates.expiry}. */
+    private static final Duration LATER = Duration.ofMillis(150);
+
+    private final AtomicBoolean written = new AtomicBoolean();
+
+    @Inject
+    Prices prices;
+
+    @Inject
+    Totals totals;
+
+    @CacheName("rates")
+    @Inject
+    Cache rates;
+
+    /** It has the same expiry. Nothing else uses it, so nothing removes its expired entry. */
+    @CacheName("idle")
+    @Inject
+    Cache idle;
+
+    @Override
+    public void behavior(Report report) {
+        report.add("prices.currency", () -> prices.price("tea"));
+        report.add("tax.percent", () -> totals.tax("tea"));
+        report.add("shipping.cents", () -> totals.shipping("tea"));
+        report.add("rates.expiry", () -> {
+            put(rates);
+            return Uni.createFrom().voidItem().onItem().delayIt().by(LATER).map(it -> isPresent(rates)).await().indefinitely();
+        });
+    }
+
+    @Override
+    public void state(Report report) {
+        report.add("an expired entry is back", () -> {
+            if (written.getAndSet(true)) {
+                return isPresent(idle);
+            }
+            put(idle);
+            return false;
+        });
+    }
+
+    private static void put(Cache cache) {
+        cache.as(CaffeineCache.class).put("key", CompletableFuture.completedFuture("value"));
+    }
+
+    private static boolean isPresent(Cache cache) {
+        return cache.as(CaffeineCache.class).getIfPresent("key") != null;
+    }
+
+    @ApplicationScoped
+    static class Prices {
+        @ConfigProperty(name = "prices.currency")
+        String currency;
+
+        @CacheResult(cacheName = "prices")
+        String price(String article) {
+            return article + " in " + currency;
+        }
+    }
+
+    @ConfigMapping(prefix = "tax")
+    interface Tax {
+        int percent();
+    }
+
+    @ApplicationScoped
+    static class Shipping {
+        @ConfigProperty(name = "shipping.cents")
+        int cents;
+
+        int cents() {
+            return cents;
+        }
+    }
+
+    /** It caches what it gets from a mapping and from a bean that follows. */
+    @ApplicationScoped
+    static class Totals {
+        @Inject
+        Tax tax;
+
+        @Inject
+        Shipping shipping;
+
+        @CacheResult(cacheName = "taxes")
+        String tax(String article) {
+            return article + " with " + tax.percent();
+        }
+
+        @CacheResult(cacheName = "shipping")
+        String shipping(String article) {
+            return article + " for " + shipping.cents();
+        }
+
+        /** Its cache is in Redis, if that extension is there. Nothing calls it, so it needs no server. */
+        @CacheResult(cacheName = "shared")
+        String shared(String article) {
+            return article;
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.quarkiverse.raftconfig.it.twins;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.Scheduler;
+
+@Singleton
+class Jobs implements Shapes {
+    private final CountDownLatch ticks = new CountDownLatch(2);
+    private final AtomicInteger pausedRuns = new AtomicInteger();
+    private final AtomicInteger reportRuns = new AtomicInteger();
+
+    @Inject
+    Scheduler scheduler;
+
+    @Override
+    public void behavior(Report report) {
+        report.add("the scheduler runs", () -> ticks.await(1, TimeUnit.MINUTES));
+        report.add("report.every", () -> hoursUntilNextRun("report"));
+        report.add("the nightly job", () -> scheduler.getScheduledJob("nightly"));
+        report.add("the description of a job", () -> scheduler.getScheduledJob("report").getMethodDescription());
+    }
+
+    @Override
+    public void state(Report report) {
+        report.add("the scheduler runs", () -> ticks.await(1, TimeUnit.MINUTES));
+        report.add("a job is paused", () -> scheduler.isPaused("paused"));
+        report.add("runs of the paused job", pausedRuns::get);
+        report.add("runs of the report", reportRuns::get);
+    }
+
+    private long hoursUntilNextRun(String job) {
+        return Duration.between(Instant.now(), scheduler.getScheduledJob(job).getNextFireTime()).plusMinutes(30).toHours();
+    }
+
+    void pause(@Observes @Priority(10) StartupEvent start) {
+        scheduler.pause("paused");
+    }
+
+    /** After its second run, the other jobs have had their chance. */
+    @Scheduled(every = "1s")
+    void tick() {
+        ticks.countDown();
+    }
+
+    @Scheduled(identity = "paused", every = "${paused.every:1s}")
+    void paused() {
+        pausedRuns.incrementAndGet();
+    }
+
+    @Scheduled(identity = "report", every = "${report.every:1h}")
+    void report() {
+        reportRuns.incrementAndGet();
+    }
+
+    /** The zone has no value, which is fine while the job is off. */
+    @Scheduled(identity = "nightly", cron = "${nightly.cron:off}", timeZone = "${nightly.zone}")
+    void nightly() {
+    }
+}
