@@ -47,16 +47,14 @@ public final class HeldNamesProcessor {
             return;
         }
         IndexView application = index.getIndex();
-        IndexView all = index.getComputingIndex();
         beans.produce(new AdditionalBeanBuildItem(MayCopy.class, MayCopy.WhenCreated.class, MayCopy.OfMethod.class,
                 MayCopy.OfCreation.class));
         transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses().priority(PRIORITY)
                 .when(it -> canBeIntercepted(it.declaration().asClass(), application)
-                        && runsCodeWhenCreated(it.declaration().asClass(), all) && !it.hasAnnotation(ConfigScoped.class)
-                        && !it.hasAnnotation(RequestScoped.class))
+                        && !it.hasAnnotation(ConfigScoped.class) && !it.hasAnnotation(RequestScoped.class))
                 .transform(it -> it.add(MayCopy.WhenCreated.class))));
         transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods().priority(PRIORITY)
-                .when(it -> canBeIntercepted(it.declaration().asMethod(), application) && hasLastingResult(it, application))
+                .when(it -> canBeIntercepted(it.declaration().asMethod(), application) && hasLastingResult(it))
                 .transform(it -> it.add(binding(it)))));
     }
 
@@ -69,29 +67,16 @@ public final class HeldNamesProcessor {
     }
 
     /** ArC needs a subclass for that. */
-    private static boolean canBeIntercepted(MethodInfo method, IndexView application) {
+    static boolean canBeIntercepted(MethodInfo method, IndexView application) {
         ClassInfo type = method.declaringClass();
         return !method.isConstructor() && !Modifier.isPrivate(method.flags()) && canBeIntercepted(type, application)
                 && !type.isRecord() && !type.isSealed()
                 && type.constructors().stream().noneMatch(it -> Modifier.isPrivate(it.flags()));
     }
 
-    /** A constructor without parameters has no bean that it could call, but it can read the configuration into a field. */
-    private static boolean runsCodeWhenCreated(ClassInfo type, IndexView all) {
-        return type.constructors().stream().anyMatch(it -> it.parametersCount() > 0)
-                || type.fields().stream().anyMatch(it -> !Modifier.isStatic(it.flags()) && it.declaredAnnotations().isEmpty())
-                || JandexTypes.withSuperclasses(type, all).anyMatch(it -> it.hasAnnotation(DotNames.POST_CONSTRUCT));
-    }
-
-    private static boolean hasLastingResult(TransformationContext method, IndexView application) {
-        if (method.hasAnnotation(DotNames.PRODUCES)) {
-            return !method.hasAnnotation(ConfigScoped.class) && !method.hasAnnotation(RequestScoped.class);
-        }
-        MethodInfo declaration = method.declaration().asMethod();
-        return method.hasAnnotation(BeanClasses.CACHE_RESULT) || (method.hasAnnotation(DotNames.INJECT)
-                && !declaration.declaringClass().hasDeclaredAnnotation(RequestScoped.class)
-                && declaration.parameterTypes().stream().map(it -> application.getClassByName(it.name()))
-                        .anyMatch(it -> it != null && !BeanClasses.isLibrary(it)));
+    private static boolean hasLastingResult(TransformationContext method) {
+        return method.hasAnnotation(BeanClasses.CACHE_RESULT) || (method.hasAnnotation(DotNames.PRODUCES)
+                && !method.hasAnnotation(ConfigScoped.class) && !method.hasAnnotation(RequestScoped.class));
     }
 
     private static AnnotationInstance binding(TransformationContext method) {

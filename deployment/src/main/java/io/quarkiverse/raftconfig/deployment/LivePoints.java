@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -13,6 +14,7 @@ import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.DotName;
 import org.jboss.jandex.IndexView;
+import org.jboss.jandex.MethodInfo;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkus.arc.processor.BeanInfo;
@@ -31,6 +33,8 @@ final class LivePoints {
     private final Set<InjectionPointInfo> ofRequests;
     /** A part of {@link #kept}: these certainly last until the stop. */
     private final Set<InjectionPointInfo> lasting;
+    /** Those that a producer can reach whose calls no interceptor can note. */
+    private final Set<InjectionPointInfo> unwatched;
     private final boolean allMappings;
 
     /** @param allMappings whether a mapping follows wherever it is injected */
@@ -46,6 +50,7 @@ final class LivePoints {
         this.ofRequests = pointsOf(beans.stream().filter(LivePoints::isOfRequest), beans, isInjected);
         this.lasting = pointsOf(beans.stream().filter(it -> staying.stays(it) || BuiltinScope.APPLICATION.is(it.getScope())
                 || BuiltinScope.SINGLETON.is(it.getScope())), beans, isInjected);
+        this.unwatched = reachableFrom(beans.stream().filter(it -> isUnwatchedProducer(it, index)), index);
         this.allMappings = allMappings;
     }
 
@@ -56,6 +61,11 @@ final class LivePoints {
     /** Whether the code itself asks for new values at {@code point}, and not only the setting {@code live}. */
     boolean isAskedFor(InjectionPointInfo point) {
         return askedFor.contains(point);
+    }
+
+    /** Whether a producer may have copied the value of {@code point}, though nothing notes that when it runs. */
+    boolean isUnwatched(InjectionPointInfo point) {
+        return unwatched.contains(point);
     }
 
     /** Whether {@code point} gets its value anew for each request. */
@@ -82,7 +92,8 @@ final class LivePoints {
      * scope injects, or in a result that a cache or a framework keeps.
      */
     boolean isAlsoKept(InjectionPointInfo point) {
-        return isKept(point) && (isLive(point) || point.getTargetBean().filter(LivePoints::isOfRequest).isPresent());
+        return (isKept(point) && (isLive(point) || point.getTargetBean().filter(LivePoints::isOfRequest).isPresent()))
+                || (isLive(point) && isUnwatched(point));
     }
 
     /** Whether {@code point} gets new values of {@code mapping}, which it injects. */
@@ -121,6 +132,28 @@ final class LivePoints {
                         .forEach(open::add);
                 open.addAll(bean.getBoundInterceptors());
                 open.addAll(bean.getBoundDecorators());
+            }
+        }
+        return points;
+    }
+
+    private static boolean isUnwatchedProducer(BeanInfo bean, IndexView index) {
+        MethodInfo producer = bean.isProducerMethod() ? bean.getTarget().orElseThrow().asMethod() : null;
+        return producer != null && !isScoped(bean) && !isOfRequest(bean) && !BeanClasses.isLibrary(producer.declaringClass())
+                && !HeldNamesProcessor.canBeIntercepted(producer, index);
+    }
+
+    /** The points of {@code callers}, and of all beans that these can call, except those that ask for new values. */
+    private static Set<InjectionPointInfo> reachableFrom(Stream<BeanInfo> callers, IndexView index) {
+        Set<InjectionPointInfo> points = new HashSet<>();
+        Set<BeanInfo> seen = new HashSet<>();
+        Deque<BeanInfo> open = callers.collect(Collectors.toCollection(ArrayDeque::new));
+        for (BeanInfo bean = open.poll(); bean != null; bean = open.poll()) {
+            if (seen.add(bean) && !(isScoped(bean) && isAnnotated(bean, index))) {
+                points.addAll(bean.getAllInjectionPoints());
+                Stream.concat(Stream.of(bean.getDeclaringBean()),
+                        bean.getAllInjectionPoints().stream().map(InjectionPointInfo::getResolvedBean))
+                        .filter(Objects::nonNull).forEach(open::add);
             }
         }
         return points;

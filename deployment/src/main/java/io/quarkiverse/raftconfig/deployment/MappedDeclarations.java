@@ -76,8 +76,10 @@ final class MappedDeclarations {
         ConfigMappingInterface root = Generation.CURRENT.mapping(type);
         SortedMap<String, String> prefixes = new TreeMap<>();
         for (Property property : root.getProperties()) {
-            if (!property.isDefaultMethod()) {
-                prefixes.put(property.getMethod().getName(), joined(prefix, Naming.DEFAULT.in(root).name(property)));
+            String method = property.getMethod().getName();
+            // A default method with the same name may read any property.
+            if (Stream.of(type.getMethods()).noneMatch(it -> it.isDefault() && it.getName().equals(method))) {
+                prefixes.put(method, joined(prefix, Naming.DEFAULT.in(root).name(property)));
             }
         }
         return prefixes;

@@ -66,6 +66,12 @@ final class NameListings {
         return false;
     }
 
+    /** Whether any code of {@code type} calls a method of the configuration with that name. */
+    static boolean calls(ClassInfo type, String method) {
+        return read(type.name().toString('/')).values().stream().flatMap(List::stream)
+                .anyMatch(it -> CONFIGS.contains(it.owner) && it.name.equals(method));
+    }
+
     /** The methods that ArC calls to create the bean, and its {@code @Dependent} beans. */
     private Stream<MethodInfo> creation(BeanInfo bean, Set<BeanInfo> seen) {
         if (!seen.add(bean)) {

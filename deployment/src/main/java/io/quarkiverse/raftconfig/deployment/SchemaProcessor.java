@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.jboss.jandex.IndexView;
 
 import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.MappingRoot;
@@ -50,7 +51,7 @@ public final class SchemaProcessor {
         for (ConfigMappingBuildItem mapping : mappings) {
             roots.add(new MappingRoot(mapping.getPrefix(), mapping.getConfigClass().getName(), false,
                     MappedDeclarations.constrained(mapping.getConfigClass(), mapping.getPrefix(), constraints)));
-            declarations.addAll(declarationsOf(mapping, beans, points, constraints));
+            declarations.addAll(declarationsOf(mapping, beans, points, constraints, index.getIndex()));
         }
         for (ConfigPropertiesBuildItem it : classes) {
             roots.add(new MappingRoot(it.getPrefix(), it.getConfigClass().getName(), true, List.of(it.getPrefix())));
@@ -80,7 +81,7 @@ public final class SchemaProcessor {
     }
 
     private static List<Declaration> declarationsOf(ConfigMappingBuildItem mapping, ValidationPhaseBuildItem beans,
-            LivePoints points, ConstraintTexts constraints) {
+            LivePoints points, ConstraintTexts constraints, IndexView index) {
         Class<?> type = mapping.getConfigClass();
         String prefix = mapping.getPrefix();
         List<InjectionPointInfo> injecting = beans.getContext().getInjectionPoints().stream()
@@ -91,9 +92,15 @@ public final class SchemaProcessor {
                         && it.value("name").asString().equals(prefix));
         boolean live = isAskedFor || !following.isEmpty();
         boolean isAlsoKept = live && (following.size() < injecting.size()
-                || following.stream().anyMatch(it -> points.isAskedFor(it) && points.isAlsoKept(it)));
+                || following.stream().anyMatch(it -> points.isUnwatched(it) || (points.isAskedFor(it) && points.isAlsoKept(it)))
+                || isLookedUp(type, index));
         return MappedDeclarations.ofMapping(type, prefix, live, constraints).stream()
                 .map(it -> isAlsoKept ? it.with(Trait.ALSO_KEPT) : it)
                 .map(it -> live && !isAskedFor ? it.with(Trait.MADE_LIVE) : it).toList();
+    }
+
+    /** Whether a class that refers to {@code mapping} calls {@code getConfigMapping}, which returns the instance of the start. */
+    private static boolean isLookedUp(Class<?> mapping, IndexView index) {
+        return index.getKnownUsers(mapping).stream().anyMatch(user -> NameListings.calls(user, "getConfigMapping"));
     }
 }

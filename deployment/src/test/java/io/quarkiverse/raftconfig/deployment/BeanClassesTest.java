@@ -75,7 +75,7 @@ class BeanClassesTest {
         assertThat(why(Assigning.class, true)).isEqualTo("its field limit may have state");
         assertThat(why(CountingStatically.class, true)).isEqualTo("its field count may have state");
         assertThat(why(CountedByOthers.class, true)).contains("passes the instance to");
-        assertThat(why(Timed.class, true)).contains("Clock.instant()");
+        assertThat(why(WithClock.class, true)).contains("Clock.instant()");
         assertThat(why(Rotating.class, true)).isEqualTo("its method drop() changes the content of a field");
     }
 
@@ -468,10 +468,10 @@ class BeanClassesTest {
         }
     }
 
-    static class Timed {
+    static class WithClock {
         final Instant startedAt;
 
-        Timed(Clock clock) {
+        WithClock(Clock clock) {
             startedAt = clock.instant();
         }
     }

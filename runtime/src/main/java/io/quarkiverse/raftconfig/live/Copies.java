@@ -9,10 +9,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.inject.spi.Bean;
+
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.schema.Copy;
+import io.quarkiverse.raftconfig.schema.Keepers;
 import io.quarkiverse.raftconfig.source.Inputs;
 import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.SeenState;
@@ -38,8 +41,12 @@ final class Copies {
     /** Null until the beans have instances whose inputs are known. */
     private volatile @Nullable RunningConfig config;
 
-    /** @param during the creation that was in progress when the code began. What a later one calls is that one's input */
-    private record Copier(String place, @Nullable Creation during) {
+    /**
+     * @param during the creation that was in progress when the code began. What a later one calls is that one's input
+     * @param creator null unless the code is the creation of a bean: then the class with which ArC creates it
+     * @param outer the code that has called this one
+     */
+    private record Copier(String place, @Nullable Creation during, @Nullable Class<?> creator, @Nullable Copier outer) {
     }
 
     /** @param prefix of the names that the call can return; empty for all that the bean has read */
@@ -60,8 +67,8 @@ final class Copies {
         Map<String, String> lookedUp = running.keepers().placesOfUnknownLifetime();
         running.reads().onRead(name -> {
             String place = lookedUp.containsKey(name) ? lookedUp.get(name) : allReads && areMade() ? place() : null;
-            if (place != null && !(lookedUp.containsKey(name) && isCreatingProxy())) {
-                running.keepers().addRead(name, () -> copy(place, name::equals, running.state().get().imagined(), running));
+            if (place != null && !running.keepers().hasRead(name) && !isCreatingProxy()) {
+                running.keepers().addRead(name, copy(place, name::equals, running.state().get().imagined(), running));
             }
         });
     }
@@ -80,18 +87,50 @@ final class Copies {
     /** Calls {@code code} on this thread. What it calls is a copy of {@code place}. */
     <T extends @Nullable Object> T by(String place, Callable<T> code) throws Exception {
         Copier outer = OF_THREAD.get();
-        OF_THREAD.set(new Copier(place, context.creation()));
-        copiers.incrementAndGet();
+        enter(new Copier(place, context.creation(), null, outer));
         try {
             return code.call();
         } finally {
-            copiers.decrementAndGet();
-            if (outer == null) {
-                OF_THREAD.remove();
-            } else {
-                OF_THREAD.set(outer);
+            enter(outer);
+        }
+    }
+
+    /** This thread begins to create {@code bean}. What it calls until {@link #creationEnds} is a copy of that bean. */
+    void creationBegins(Bean<?> bean) {
+        enter(new Copier(bean.getBeanClass().getName(), context.creation(), bean.getClass(), OF_THREAD.get()));
+    }
+
+    void creationEnds(Bean<?> bean) {
+        for (Copier copier = OF_THREAD.get(); copier != null; copier = copier.outer) {
+            if (copier.creator == bean.getClass()) {
+                enter(copier.outer);
+                return;
             }
         }
+    }
+
+    private void enter(@Nullable Copier next) {
+        boolean wasCopying = OF_THREAD.get() != null;
+        if (next == null) {
+            OF_THREAD.remove();
+        } else {
+            OF_THREAD.set(next);
+        }
+        copiers.addAndGet((next == null ? 0 : 1) - (wasCopying ? 1 : 0));
+    }
+
+    /** No interceptor is called if an injection fails, so such a creation is only known to have ended by the stack. */
+    private @Nullable Copier current() {
+        Copier copier = OF_THREAD.get();
+        while (copier != null && copier.creator != null && !isOnStack(copier.creator)) {
+            copier = copier.outer;
+        }
+        enter(copier);
+        return copier;
+    }
+
+    private static boolean isOnStack(Class<?> type) {
+        return stack().walk(frames -> frames.anyMatch(it -> it.getDeclaringClass() == type));
     }
 
     /** Whether this thread creates a bean that follows, and no code whose result lasts has begun since. */
@@ -106,9 +145,9 @@ final class Copies {
 
     /** This thread is about to call the instance of {@code used}. */
     void called(Creation used) {
-        String place = place();
         // What a REST client returns is data of another service, and not a value of a property.
-        if (place == null || !used.isMadeLive || Creation.isRestClient(used.bean)) {
+        String place = used.isMadeLive && !Creation.isRestClient(used.bean) ? place() : null;
+        if (place == null) {
             return;
         }
         Call call = new Call(place, used.bean, used.prefixes.isEmpty() ? "" : prefixOfCalledMethod(used.prefixes));
@@ -122,7 +161,7 @@ final class Copies {
 
     private @Nullable String place() {
         Creation during = context.creation();
-        Copier current = OF_THREAD.get();
+        Copier current = current();
         if (current != null && current.during == during) {
             return current.place;
         }
@@ -132,15 +171,17 @@ final class Copies {
 
     /** The scope is not asked for a method, but the proxy that asks it is on the stack. */
     private static String prefixOfCalledMethod(Map<String, String> prefixes) {
-        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.dropWhile(it -> !isOfProxy(it)).takeWhile(Copies::isOfProxy)
+        return stack().walk(frames -> frames.dropWhile(it -> !isOfProxy(it)).takeWhile(Copies::isOfProxy)
                         .flatMap(it -> Stream.ofNullable(prefixes.get(it.getMethodName()))).findFirst().orElse(""));
     }
 
     /** A proxy runs the constructor of its bean, and never uses the result. That of a REST client creates its filters. */
     private static boolean isCreatingProxy() {
-        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.anyMatch(it -> isOfProxy(it) && it.getMethodName().equals("<init>")));
+        return stack().walk(frames -> frames.anyMatch(it -> isOfProxy(it) && it.getMethodName().equals("<init>")));
+    }
+
+    private static StackWalker stack() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     }
 
     private static boolean isOfProxy(StackWalker.StackFrame frame) {
@@ -153,8 +194,10 @@ final class Copies {
         ImaginedState seen = isEarly || used.inputs == null ? running.held().atStart() : used.inputs.state();
         String place = Creation.isMapping(call.bean) ? call.place
                 : call.place + ", which has called " + Creation.describe(call.bean);
-        running.keepers().addCall(copy(place,
-                name -> Name.isBelow(call.prefix, name) && inputs.stream().anyMatch(it -> it.cover(name)), seen, running));
+        Keepers keepers = running.keepers();
+        keepers.addCall(copy(place, name -> Name.isBelow(call.prefix, name)
+                && inputs.stream().anyMatch(it -> it.include(name) || (it.lists(name) && keepers.mayBeElement(name))), seen,
+                running));
     }
 
     private static Stream<Creation> madeFrom(Creation creation) {

@@ -2,14 +2,11 @@ package io.quarkiverse.raftconfig.live;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import jakarta.enterprise.context.Dependent;
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.InjectionPoint;
@@ -25,7 +22,6 @@ import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.SyntheticCreationalContext;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.SmallRyeConfig;
-import io.smallrye.mutiny.unchecked.Unchecked;
 
 /** A mapping that follows is a {@link ConfigScoped} bean. So ArC generates its proxy, and it changes with the other beans. */
 public final class LiveMappings {
@@ -100,13 +96,6 @@ public final class LiveMappings {
             if (creation != null && (scope == ConfigScoped.class || (scope == Dependent.class && !everywhere))) {
                 // The instance of this round, which never changes. The bean is created anew with the next one.
                 return ClientProxy.unwrap(proxy);
-            }
-            if (everywhere && scope != RequestScoped.class && point.getMember() instanceof Method method
-                    && Modifier.isPrivate(method.getModifiers())) {
-                // No interceptor sees what a private producer calls, so it counts as having read the whole mapping.
-                var unused = Unchecked.supplier(() -> ConfigContext.ofApplication().copying(
-                        method.getDeclaringClass().getName() + "#" + method.getName() + "()", scope == Dependent.class,
-                        () -> ClientProxy.unwrap(proxy))).get();
             }
             return everywhere || scope == ConfigScoped.class ? proxy : fromStartup(type, prefix(context));
         }

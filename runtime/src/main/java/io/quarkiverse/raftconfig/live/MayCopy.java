@@ -5,11 +5,12 @@ import java.lang.annotation.RetentionPolicy;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Intercepted;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.util.Nonbinding;
+import jakarta.inject.Singleton;
 import jakarta.interceptor.AroundConstruct;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
@@ -18,10 +19,8 @@ import jakarta.interceptor.InvocationContext;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.ConfigScoped;
-
 /**
- * The build adds it to methods whose results last: producers, methods with {@code @CacheResult}, and initializers. See
+ * The build adds it to methods whose results last: producers, and methods with {@code @CacheResult}. See
  * {@link Copies}.
  */
 @InterceptorBinding
@@ -35,7 +34,7 @@ public @interface MayCopy {
     @Nonbinding
     boolean dependent() default false;
 
-    /** The same for the constructor and the {@code @PostConstruct} methods of a class. It needs no subclass. */
+    /** The same for the creation of a bean. It needs no subclass. */
     @InterceptorBinding
     @Retention(RetentionPolicy.RUNTIME)
     @interface WhenCreated {
@@ -66,20 +65,33 @@ public @interface MayCopy {
 
         @AroundConstruct
         void construct(InvocationContext call) throws Exception {
-            note(call);
+            if (isShared()) {
+                // Its injections and initializers come after the constructor, and can't be intercepted.
+                ConfigContext.ofApplication().copies().creationBegins(bean);
+            }
+            proceed(call);
         }
 
         @PostConstruct
         void initialize(InvocationContext call) throws Exception {
-            note(call);
+            try {
+                proceed(call);
+            } finally {
+                if (isShared()) {
+                    ConfigContext.ofApplication().copies().creationEnds(bean);
+                }
+            }
         }
 
-        private void note(InvocationContext call) throws Exception {
-            if (bean.getScope() == RequestScoped.class || bean.getScope() == ConfigScoped.class) {
-                call.proceed();
+        private boolean isShared() {
+            return bean.getScope() == ApplicationScoped.class || bean.getScope() == Singleton.class;
+        }
+
+        private void proceed(InvocationContext call) throws Exception {
+            if (bean.getScope() == Dependent.class) {
+                ConfigContext.ofApplication().copying(bean.getBeanClass().getName(), true, call::proceed);
             } else {
-                ConfigContext.ofApplication().copying(bean.getBeanClass().getName(), bean.getScope() == Dependent.class,
-                        call::proceed);
+                call.proceed();
             }
         }
     }

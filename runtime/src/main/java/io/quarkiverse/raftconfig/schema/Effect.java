@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Effect {
     /** At once, in at least one place. */
     LIVE,
-    /** After a restart: each place that declares the property keeps its value until then. */
+    /** After a restart: each place that declares the property keeps its value until then, or the property is held. */
     RESTART,
     /** No place declares the property. Code may still read it by name. */
     UNUSED;

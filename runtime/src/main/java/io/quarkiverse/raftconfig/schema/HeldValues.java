@@ -26,7 +26,7 @@ public final class HeldValues {
     private final ImaginedConfig config;
     /** The members, as {@code class#member}, into which values are injected that last until a restart. */
     private final Set<String> lasting;
-    /** Those of {@code @Dependent} classes that both a bean that stays and one that follows inject. */
+    /** Those of {@code @Dependent} classes that may belong to a bean that stays, or to one that follows. */
     private final Set<String> sometimesLasting;
     private volatile @Nullable View last;
 
@@ -38,7 +38,7 @@ public final class HeldValues {
         this.keepers = keepers;
         this.config = config;
         this.lasting = members(schema, it -> !it.live() && !it.has(Trait.LIFETIME_UNKNOWN));
-        this.sometimesLasting = members(schema, it -> it.has(Trait.ALSO_KEPT));
+        this.sometimesLasting = members(schema, it -> it.has(Trait.ALSO_KEPT) || it.has(Trait.LIFETIME_UNKNOWN));
     }
 
     private static Set<String> members(Schema schema, Predicate<Declaration> which) {

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,10 +64,18 @@ public final class Keepers {
     }
 
     /** Only the first read of a name counts. It is ignored as long as nothing else gets new values of that name. */
-    public void addRead(String name, Supplier<Copy> copy) {
-        if (!reads.containsKey(name)) {
-            reads.putIfAbsent(name, copy.get());
-        }
+    public void addRead(String name, Copy copy) {
+        reads.putIfAbsent(name, copy);
+    }
+
+    public boolean hasRead(String name) {
+        return reads.containsKey(name);
+    }
+
+    /** False if the application declares {@code name} as a property of its own, and not as an element of a list or map. */
+    public boolean mayBeElement(String name) {
+        List<Declaration> declared = schema.declarationsOf(name);
+        return declared.isEmpty() || declared.stream().anyMatch(it -> NamePattern.isWild(it.name()));
     }
 
     Stream<Copy> copies() {

@@ -80,7 +80,8 @@ public final class PropertyUses {
     /** When the application sees a new value of {@code name}, whatever its profile. May block. */
     public Effect effect(String name) {
         readers();
-        return known(name);
+        // Code that asks for new values still gets them, but the change is complete only after a restart.
+        return keepers.hold(Name.of(name).withoutProfile()) ? Effect.RESTART : known(name);
     }
 
     /** Whether the application may use {@code name}. Never blocks, so it may miss the very latest reads. */
@@ -88,6 +89,7 @@ public final class PropertyUses {
         return known(name) != Effect.UNUSED || !ignoredBy(name).isEmpty();
     }
 
+    /** When the first place sees a new value. */
     private Effect known(String name) {
         String plain = Name.of(name).withoutProfile();
         boolean isHeld = keepers.hold(plain);
@@ -159,7 +161,8 @@ public final class PropertyUses {
      * block.
      */
     public boolean needsRestart(String name) {
-        return isKept(name, effect(name));
+        readers();
+        return isKept(name, known(name));
     }
 
     private boolean isKept(String name, Effect effect) {

@@ -69,9 +69,9 @@ public final class Inputs {
         return values.containsKey(name);
     }
 
-    /** Whether the work has asked for {@code name}, or for a list, map or mapping that can contain it. */
-    public boolean cover(String name) {
-        return include(name) || elements.keySet().stream().anyMatch(it -> !it.isEmpty() && Name.isBelow(it, name));
+    /** Whether the work has asked for a list, map or mapping with a prefix of {@code name}. */
+    public boolean lists(String name) {
+        return elements.keySet().stream().anyMatch(it -> !it.isEmpty() && Name.isBelow(it, name));
     }
 
     /** Whether the work would read something else in {@code state}. */

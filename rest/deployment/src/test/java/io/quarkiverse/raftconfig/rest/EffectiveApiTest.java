@@ -108,7 +108,7 @@ class EffectiveApiTest {
                     .body("properties.effective", contains(false))
                     .body("properties[0].shadowedBy.name", equalTo("front.tags"));
             given().contentType("text/plain").body("a").queryParam("dryRun", true).put(API + "properties/front.tags").then()
-                    .statusCode(200).body("shadowedBy", nullValue());
+                    .statusCode(200).body("shadowedBy.name", equalTo("front.tags"));
         } finally {
             System.clearProperty("front.tags");
         }

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest;
 import static io.restassured.RestAssured.get;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +42,7 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.Response;
 import io.smallrye.config.ConfigMapping;
+import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.WithDefault;
 
 /** With {@code live=safe}, a name follows only if all its readers do, and the response names those that don't. */
@@ -89,6 +91,14 @@ class HeldNamesTest {
     ModeReader modeReader;
     @Inject
     Framed framed;
+    @Inject
+    Instance<Initialized> initialized;
+    @Inject
+    Instance<Broken> broken;
+    @Inject
+    Instance<StringBuilder> product;
+    @Inject
+    LookedUp lookedUp;
 
     @AfterEach
     void deployedValues() {
@@ -191,10 +201,7 @@ class HeldNamesTest {
     void aSwitchThatTheStartAndEachRequestAskForNamesTheStart() {
         IntStream.range(0, 5).forEach(request -> ConfigProvider.getConfig().getOptionalValue("wired.by-name", Boolean.class));
 
-        JsonPath response = put("wired.by-name", "true");
-
-        assertThat(response.getString("effect")).isEqualTo("live");
-        assertThat(response.getList("keptBy")).containsExactly(START);
+        assertRestart(put("wired.by-name", "true"), START);
     }
 
     @Test
@@ -205,11 +212,34 @@ class HeldNamesTest {
     }
 
     @Test
-    void codeThatAsksForNewValuesGetsThem() {
-        JsonPath response = put("search.depth", "7");
+    void anInitializerHoldsWhatItHasRead() {
+        assertThat(initialized.get().port).isEqualTo(1);
 
-        assertThat(response.getString("effect")).isEqualTo("live");
-        assertThat(response.getList("keptBy")).containsExactly(START);
+        assertRestart(put("scanner.port", "2"), Initialized.class.getName());
+    }
+
+    @Test
+    void aCreationThatHasFailedHoldsNothingThatItsThreadReadsLater() {
+        assertThatThrownBy(broken::get).hasRootCauseMessage("broken");
+
+        assertThat(scanner.label()).isEqualTo("old");
+
+        assertLive(put("scanner.label", "new"));
+    }
+
+    @Test
+    void aMappingIsHeldAsAWholeIfItsCallsCannotBeSeen() {
+        assertRestart(put("hidden.key", "new"), Hidden.class.getName() + "#key()");
+        assertRestart(put("looked-up.key", "new"), LookedUp.class.getName() + "#key()");
+
+        assertThat(product.get()).hasToString("old");
+        assertThat(lookedUp.key()).isEqualTo(Lookup.key(ConfigProvider.getConfig().unwrap(SmallRyeConfig.class)));
+    }
+
+    @Test
+    void codeThatAsksForNewValuesGetsThem() {
+        assertRestart(put("search.depth", "7"), START);
+
         assertThat(asking.depth()).isEqualTo(7);
         assertThat(search.depth()).isEqualTo(1);
     }
@@ -218,6 +248,10 @@ class HeldNamesTest {
     void aHeldNameNeedsNoTrialAndOneThatFollowsDoes() {
         assertRestart(put("tried.held", "2"), Counter.class.getName() + "#tried");
         given().contentType("text/plain").body("2").put(API + "properties/tried.free").then().statusCode(422);
+
+        // and so does a held one that some code asks for
+        assertRestart(dryRun("tried.asked", "2"), Counter.class.getName() + "#asked");
+        given().contentType("text/plain").body("2").put(API + "properties/tried.asked").then().statusCode(422);
     }
 
     @Test
@@ -290,6 +324,10 @@ class HeldNamesTest {
         /** The start reads it, and later a bean by its name. */
         @WithDefault("quick")
         String mode();
+
+        /** An initializer reads it. */
+        @WithDefault("1")
+        int port();
 
         /** Only requests read it. */
         @WithDefault("old")
@@ -411,6 +449,8 @@ class HeldNamesTest {
         String text;
         @ConfigProperty(name = "tried.held", defaultValue = "1")
         int tried;
+        @ConfigProperty(name = "tried.asked", defaultValue = "1")
+        int asked;
         @ConfigProperty(name = "counter.password", defaultValue = "deployed")
         String password;
         private int count;
@@ -434,6 +474,57 @@ class HeldNamesTest {
 
         String next() {
             return tags + " " + pause + " " + rawPause.getValue() + " " + newestPause.get() + " " + ++count;
+        }
+    }
+
+    @Singleton
+    static class Initialized {
+        int port;
+
+        @Inject
+        void initialize(Scanner scanner) {
+            port = scanner.port();
+        }
+    }
+
+    @Singleton
+    static class Broken {
+        @Inject
+        void initialize(Scanner scanner) {
+            throw new IllegalStateException("broken");
+        }
+    }
+
+    @ConfigMapping(prefix = "hidden")
+    interface Hidden {
+        /** A private producer reads it. */
+        @WithDefault("old")
+        String key();
+    }
+
+    @ConfigMapping(prefix = "looked-up")
+    interface LookedUp {
+        /** It is read from the instance of the start. */
+        @WithDefault("old")
+        String key();
+    }
+
+    @Singleton
+    static class PrivateProducers {
+        @Inject
+        Hidden hidden;
+
+        @Produces
+        @Singleton
+        @SuppressWarnings("UnusedMethod")
+        private StringBuilder key() {
+            return new StringBuilder(hidden.key());
+        }
+    }
+
+    static final class Lookup {
+        static String key(SmallRyeConfig config) {
+            return config.getConfigMapping(LookedUp.class).key();
         }
     }
 
@@ -507,6 +598,8 @@ class HeldNamesTest {
     static class Asking {
         @Inject
         Search search;
+        @ConfigProperty(name = "tried.asked", defaultValue = "1")
+        int asked;
 
         int depth() {
             return search.depth();
