@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import javax.lang.model.SourceVersion;
+
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
@@ -68,7 +70,8 @@ final class BeanClasses {
 
     /** After a typing error, the bean that was meant would lose its state. */
     void requireExcludedClasses() {
-        List<String> unknown = excluded.stream().filter(it -> all.getClassByName(it) == null).toList();
+        List<String> unknown = excluded.stream().filter(it -> !SourceVersion.isName(it) || all.getClassByName(it) == null)
+                .toList();
         if (!unknown.isEmpty()) {
             throw new ConfigurationException(
                     "quarkus.raft-config.live-exclude names classes that the application does not have: "
@@ -249,7 +252,7 @@ final class BeanClasses {
     private @Nullable String whyItCanHaveNoProxy(ClassInfo type, List<ClassInfo> classes) {
         MethodInfo inherited = classes.size() < 2 ? null : classes.get(1).method("<init>");
         if (!isResource(type) || type.hasDeclaredAnnotation(DotNames.NAMED)) {
-            return "it is a singleton, whose users may rely on having no proxy";
+            return "it is a singleton, by an annotation or by default, whose users may rely on having no proxy";
         } else if (type.isRecord() || type.isSealed() || !type.typeParameters().isEmpty()
                 || (classes.size() > 1 && (inherited == null || Modifier.isPrivate(inherited.flags())))) {
             return "it is a singleton that can't have a proxy";

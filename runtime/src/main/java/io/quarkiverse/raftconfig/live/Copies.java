@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.spi.Bean;
@@ -28,7 +29,9 @@ import io.quarkus.arc.InjectableBean;
  * its calls becomes a {@link Copy}. Thread-safe.
  */
 final class Copies {
-    private static final String START = "the start of the application";
+    /** Classes that only pass a call on. */
+    private static final Pattern PASSING = Pattern.compile(
+            "(java|jdk|io\\.smallrye\\.(config|common)|io\\.quarkus\\.arc|io\\.quarkiverse\\.raftconfig\\.(live|source|runtime))\\..*");
     private static final ThreadLocal<@Nullable Copier> OF_THREAD = new ThreadLocal<>();
 
     private final ConfigContext context;
@@ -165,8 +168,17 @@ final class Copies {
         if (current != null && current.during == during) {
             return current.place;
         }
+        return during == null && isOfStart() ? caller() + " during the start" : null;
+    }
+
+    private boolean isOfStart() {
         Thread thread = starter;
-        return isStarting && during == null && (thread == null || thread == Thread.currentThread()) ? START : null;
+        return isStarting && (thread == null || thread == Thread.currentThread());
+    }
+
+    private static String caller() {
+        return stack().walk(frames -> frames.filter(it -> !isOfProxy(it) && !PASSING.matcher(it.getClassName()).matches())
+                .map(it -> it.getClassName() + "#" + it.getMethodName() + "()").findFirst().orElse("a call"));
     }
 
     /** The scope is not asked for a method, but the proxy that asks it is on the stack. */
@@ -189,7 +201,7 @@ final class Copies {
     }
 
     /** @param isEarly whether the call went to an earlier instance, which had the values of the start */
-    private static void add(Call call, Creation used, boolean isEarly, RunningConfig running) {
+    private void add(Call call, Creation used, boolean isEarly, RunningConfig running) {
         List<Inputs> inputs = madeFrom(used).flatMap(it -> Stream.ofNullable(it.inputs)).toList();
         ImaginedState seen = isEarly || used.inputs == null ? running.held().atStart() : used.inputs.state();
         String place = Creation.isMapping(call.bean) ? call.place
@@ -205,9 +217,9 @@ final class Copies {
                 .filter(it -> it.isMadeLive && !Creation.isRestClient(it.bean)).flatMap(Copies::madeFrom));
     }
 
-    private static Copy copy(String place, Predicate<String> names, ImaginedState seen, RunningConfig running) {
+    private Copy copy(String place, Predicate<String> names, ImaginedState seen, RunningConfig running) {
         SeenState now = running.state().get();
         // Other beans must not keep a tried value.
-        return new Copy(place, names, seen, now.hasTrial() ? now.committed().after(List.of()) : seen);
+        return new Copy(place, names, seen, now.hasTrial() ? now.committed().after(List.of()) : seen, isOfStart());
     }
 }

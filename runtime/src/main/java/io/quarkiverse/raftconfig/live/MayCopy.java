@@ -7,6 +7,7 @@ import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.CreationException;
 import jakarta.enterprise.inject.Intercepted;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.util.Nonbinding;
@@ -64,12 +65,19 @@ public @interface MayCopy {
         }
 
         @AroundConstruct
-        void construct(InvocationContext call) throws Exception {
+        void construct(InvocationContext call) {
             if (isShared()) {
                 // Its injections and initializers come after the constructor, and can't be intercepted.
                 ConfigContext.ofApplication().copies().creationBegins(bean);
             }
-            proceed(call);
+            try {
+                proceed(call);
+            } catch (RuntimeException e) {
+                throw e;
+            } catch (Exception e) {
+                // As ArC does for a constructor without an interceptor.
+                throw new CreationException(e);
+            }
         }
 
         @PostConstruct

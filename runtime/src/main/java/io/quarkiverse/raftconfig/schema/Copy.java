@@ -12,6 +12,7 @@ import io.quarkiverse.raftconfig.state.ImaginedState;
  * @param names true for the names that it has seen, without profiles
  * @param seen the state whose values it has seen
  * @param stored the same, or the stored state of that time if it has seen values of a trial
+ * @param isOfStart whether the start has made it. Other instances may not have a later one
  */
-public record Copy(String place, Predicate<String> names, ImaginedState seen, ImaginedState stored) {
+public record Copy(String place, Predicate<String> names, ImaginedState seen, ImaginedState stored, boolean isOfStart) {
 }

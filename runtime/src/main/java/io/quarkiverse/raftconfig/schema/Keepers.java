@@ -97,6 +97,11 @@ public final class Keepers {
         return start.holdsNames && !of(name).isEmpty();
     }
 
+    /** As {@link #hold}, but only by keepers that each instance of this build has. */
+    boolean holdEverywhere(String name) {
+        return start.holdsNames && of(name).stream().anyMatch(it -> it.copy == null || it.copy.isOfStart());
+    }
+
     /** @param name without a profile */
     List<Keeper> of(String name) {
         List<Keeper> found = new ArrayList<>();
@@ -131,7 +136,9 @@ public final class Keepers {
         } else if (declared.stream().anyMatch(it -> it.has(Trait.LIFETIME_UNKNOWN))) {
             return isFollowed(name);
         }
-        return declared.isEmpty() ? isFollowed(name) || isReadOften(name) : declared.stream().anyMatch(Declaration::live);
+        // Quarkus reads the expression in an annotation at each call, as for the header of a REST client.
+        return declared.isEmpty() ? isFollowed(name) || isReadOften(name)
+                : declared.stream().anyMatch(it -> it.live() && (it.mapped() || it.has(Trait.INJECTED) || it.isMadeLive()));
     }
 
     private boolean keeps(Declaration place) {

@@ -67,7 +67,7 @@ public final class PropertyUses {
     /** With all reads so far. May block. */
     Readers readers() {
         readers.refresh((reader, inputs) -> References.restrict(names, reader, inputs,
-                !isKept(reader, own(reader, keepers.hold(reader)))));
+                !isKept(reader, own(reader, keepers.holdEverywhere(reader)))));
         return readers;
     }
 
@@ -89,10 +89,10 @@ public final class PropertyUses {
         return known(name) != Effect.UNUSED || !ignoredBy(name).isEmpty();
     }
 
-    /** When the first place sees a new value. */
+    /** When the first place on any instance of this build sees a new value. */
     private Effect known(String name) {
         String plain = Name.of(name).withoutProfile();
-        boolean isHeld = keepers.hold(plain);
+        boolean isHeld = keepers.holdEverywhere(plain);
         Effect effect = own(plain, isHeld);
         for (String reader : readers.of(plain)) {
             // Only a stored log level is applied at once, not what a deployed one refers to.

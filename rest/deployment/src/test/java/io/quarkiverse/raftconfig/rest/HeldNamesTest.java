@@ -5,6 +5,7 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +17,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.CreationException;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -48,12 +50,12 @@ import io.smallrye.config.WithDefault;
 /** With {@code live=safe}, a name follows only if all its readers do, and the response names those that don't. */
 class HeldNamesTest {
     private static final String API = "/raft-config/v1/";
-    private static final String START = "the start of the application";
+    private static final String START = Wiring.class.getName() + "#start() during the start";
 
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
             .overrideConfigKey("quarkus.raft-config.live", "safe")
-            .overrideConfigKey("quarkus.raft-config.names.trial", "tried.*")
+            .overrideConfigKey("quarkus.raft-config.names.trial", "tried.*,scanner.retries")
             .overrideConfigKey("sign.text", "${town:Graz}")
             .overrideConfigKey("sign.tags", "a,b")
             .overrideConfigKey("scanner.rules.first.level", "1")
@@ -95,6 +97,8 @@ class HeldNamesTest {
     Instance<Initialized> initialized;
     @Inject
     Instance<Broken> broken;
+    @Inject
+    Instance<Unreadable> unreadable;
     @Inject
     Instance<StringBuilder> product;
     @Inject
@@ -183,7 +187,7 @@ class HeldNamesTest {
     void soIsWhatAnEarlyObserverOrAFieldInitializerHasRead() {
         assertThat(reader.font()).isEqualTo("serif");
 
-        assertRestart(put("sign.early", "9"), START);
+        assertRestart(put("sign.early", "9"), Wiring.class.getName() + "#early() during the start");
         assertRestart(put("sign.font", "bold"), Reader.class.getName());
     }
 
@@ -219,8 +223,21 @@ class HeldNamesTest {
     }
 
     @Test
+    void aNameThatOtherInstancesMayNotHoldYetStillNeedsItsTrial() {
+        assertThat(initialized.get().retries).isEqualTo(1);
+
+        assertRestart(dryRun("scanner.retries", "2"), Initialized.class.getName());
+        given().contentType("text/plain").body("2").put(API + "properties/scanner.retries").then().statusCode(422);
+    }
+
+    @Test
+    void aConstructorFailsAsItDoesWithoutTheSetting() {
+        assertThatThrownBy(unreadable::get).isInstanceOf(CreationException.class).hasCauseInstanceOf(IOException.class);
+    }
+
+    @Test
     void aCreationThatHasFailedHoldsNothingThatItsThreadReadsLater() {
-        assertThatThrownBy(broken::get).hasRootCauseMessage("broken");
+        assertThatThrownBy(broken::get).hasStackTraceContaining("broken");
 
         assertThat(scanner.label()).isEqualTo("old");
 
@@ -282,6 +299,7 @@ class HeldNamesTest {
         assertThat(response.getMap("")).doesNotContainKeys("keptBy", "didYouMean");
         assertThat(get(API + "status").header("Stamp")).isEqualTo("old");
         assertThat(pending()).doesNotContain("filter.stamp");
+        assertThat(effective().getBoolean("properties.find { it.name == 'filter.stamp' }.effective")).isFalse();
     }
 
     private JsonPath put(String name, String value) {
@@ -302,7 +320,11 @@ class HeldNamesTest {
     }
 
     private static List<String> pending() {
-        return get(API + "nodes/{id}/effective", get(API + "status").<String> path("nodeId")).path("restartPending.name");
+        return effective().getList("restartPending.name");
+    }
+
+    private static JsonPath effective() {
+        return get(API + "nodes/{id}/effective", get(API + "status").<String> path("nodeId")).jsonPath();
     }
 
     private static void assertLive(JsonPath response) {
@@ -328,6 +350,10 @@ class HeldNamesTest {
         /** An initializer reads it. */
         @WithDefault("1")
         int port();
+
+        /** So it does this one, which needs a trial. */
+        @WithDefault("1")
+        int retries();
 
         /** Only requests read it. */
         @WithDefault("old")
@@ -480,10 +506,19 @@ class HeldNamesTest {
     @Singleton
     static class Initialized {
         int port;
+        int retries;
 
         @Inject
         void initialize(Scanner scanner) {
             port = scanner.port();
+            retries = scanner.retries();
+        }
+    }
+
+    @Singleton
+    static class Unreadable {
+        Unreadable() throws IOException {
+            throw new IOException("no file");
         }
     }
 

@@ -30,6 +30,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.source.LiveParts;
@@ -141,6 +142,9 @@ final class EffectiveReads {
                 .put("effective", effective)
                 .put("protected", names.isProtected(name));
         if (effective && addRejections(view, name, stale)) {
+            view.put("effective", false);
+        }
+        if (view.has("ignoredBy") && uses.effect(name) == Effect.UNUSED) {
             view.put("effective", false);
         }
         if (tried) {
