@@ -44,7 +44,12 @@ record ApplicationChecks(Schema schema, PropertyUses uses, DeclaredValues values
 
     @Override
     public @Nullable String whyUnused(String name) {
-        if (uses.effect(name) != Effect.UNUSED) {
+        if (uses.isUseUnknown(name)) {
+            String similar = uses.nearest(name);
+            return "can't be checked: this instance has read more names than it records, and this one is not among them. "
+                    + (similar == null ? "Import through another instance, or without unused=reject"
+                            : "Did you mean " + similar + "?");
+        } else if (uses.effect(name) != Effect.UNUSED) {
             return null;
         }
         SortedSet<String> early = uses.ignoredBy(name);

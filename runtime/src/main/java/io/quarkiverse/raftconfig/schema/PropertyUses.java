@@ -89,8 +89,19 @@ public final class PropertyUses {
         return known(name) != Effect.UNUSED || !ignoredBy(name).isEmpty();
     }
 
+    /** Whether {@code name} only counts as used because the application has read more names than are recorded. May block. */
+    public boolean isUseUnknown(String name) {
+        readers();
+        return seen.haveOverflowed() && recorded(name) == Effect.UNUSED;
+    }
+
     /** When the first place on any instance of this build sees a new value. */
     private Effect known(String name) {
+        Effect effect = recorded(name);
+        return effect == Effect.UNUSED && seen.haveOverflowed() ? Effect.RESTART : effect;
+    }
+
+    private Effect recorded(String name) {
         String plain = Name.of(name).withoutProfile();
         boolean isHeld = keepers.holdEverywhere(plain);
         Effect effect = own(plain, isHeld);
@@ -98,8 +109,7 @@ public final class PropertyUses {
             // Only a stored log level is applied at once, not what a deployed one refers to.
             effect = sooner(effect, LogLevel.category(reader) != null ? Effect.RESTART : own(reader, isHeld));
         }
-        return effect == Effect.UNUSED && (seen.haveOverflowed() || !readers.stepsReading(plain).isEmpty()) ? Effect.RESTART
-                : effect;
+        return effect == Effect.UNUSED && !readers.stepsReading(plain).isEmpty() ? Effect.RESTART : effect;
     }
 
     /**

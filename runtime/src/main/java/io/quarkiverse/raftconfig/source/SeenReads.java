@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.name.PropertyName;
 import io.smallrye.config.ConfigValue;
 
 /**
@@ -65,10 +66,15 @@ public final class SeenReads {
     /** Called for each read of the configuration. A name that is read often costs one lookup in a map. */
     void saw(String name, @Nullable ConfigValue value) {
         Seen known = seen.get(name);
-        boolean counts = known == null ? !overflowed : known.later.get() < MANY;
+        boolean counts = known == null ? !overflowed && mayMatter(name, value) : known.later.get() < MANY;
         if (counts && OWN.get() == null && !RaftConfigSource.isReading()) {
             count(name, known, value);
         }
+    }
+
+    /** A name that is too long to be stored can only depend on stored ones by its expression. */
+    private static boolean mayMatter(String name, @Nullable ConfigValue value) {
+        return name.length() <= PropertyName.BYTES_MAX || (value != null && value.getRawValue() != null);
     }
 
     private void count(String name, @Nullable Seen known, @Nullable ConfigValue value) {

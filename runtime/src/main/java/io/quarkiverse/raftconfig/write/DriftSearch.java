@@ -3,9 +3,11 @@ package io.quarkiverse.raftconfig.write;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,8 @@ public final class DriftSearch {
     private final long lost;
     private final Map<String, PlannedChange> plans = new HashMap<>();
     private final Map<String, Revision> lastChanges = new HashMap<>();
+    /** The names that other sources have written since {@link #base}. */
+    private final Set<String> takenOver = new HashSet<>();
 
     public DriftSearch(SourceMarks marks) {
         this.marks = marks;
@@ -40,6 +44,9 @@ public final class DriftSearch {
         this.lost = last == null ? 0 : last.count() - marks.markedIn(base).count();
         state.plans().forEach(it -> plans.put(it.name(), it));
         marks.history().forEach(made -> made.changes().forEach(it -> lastChanges.putIfAbsent(it.name(), made)));
+        marks.history().takeWhile(made -> made.revision() > base.revision())
+                .filter(made -> marks.source.isMarkOfOther(made.comment()))
+                .forEach(made -> made.changes().forEach(it -> takenOver.add(it.name())));
     }
 
     static void check(Write write, Basis basis) {
@@ -78,10 +85,11 @@ public final class DriftSearch {
         return found;
     }
 
-    /** Also if somebody has changed it, and then gone back. */
+    /** Also if somebody has changed it, and then gone back. Not if it has moved to the file of another source. */
     private boolean isOfSource(Property present) {
         Property imported = base.properties().get(present.name());
-        return marks.isMarked(present) || (marks.isMarked(imported) && hasValue(imported, present.value()));
+        return marks.isMarked(present)
+                || (marks.isMarked(imported) && hasValue(imported, present.value()) && !takenOver.contains(present.name()));
     }
 
     /** The values of secrets are never compared. */

@@ -42,6 +42,10 @@ public record ImportSource(String name, @Nullable String commit, String prefix) 
         return countIn(comment) >= 0;
     }
 
+    boolean isMarkOfOther(@Nullable String comment) {
+        return comment != null && MARK.matcher(comment).lookingAt() && !hasMarked(comment);
+    }
+
     boolean covers(String property) {
         return Name.isBelow(prefix, property);
     }

@@ -22,10 +22,14 @@ import java.util.stream.IntStream;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +44,7 @@ import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 
 /** What a pipeline needs to import the files of a repository. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PipelineImportsTest {
     private static final String API = "/raft-config/v1/";
     private static final String FROM_GIT = "mode=replace&prefix=shop.&source=acme/config";
@@ -167,6 +172,46 @@ class PipelineImportsTest {
         fromGit("shop.a=1", "").statusCode(409);
         fromGit("shop.a=9", "").statusCode(200);
         send("ci", "shop.a=1", "source=acme/config2").statusCode(409).body("drift[0].comment", containsString("acme/config "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void aPropertyThatHasMovedToAnotherSourceIsNotRemovedByTheFormerOne(boolean isChangedAndChangedBack) {
+        // given a property that has moved to another file, which is imported first
+        fromGit("shop.a=1\nshop.moved=2", "").statusCode(200);
+        send("ci", "shop.moved=2", "source=acme/other").statusCode(200).body("confirmed", contains("shop.moved"));
+        if (isChangedAndChangedBack) {
+            byHand("shop.moved", "9");
+            byHand("shop.moved", "2");
+        }
+
+        // when the former file is imported, then the property is drift
+        fromGit("shop.a=1", "").statusCode(409).body("drift.name", contains("shop.moved"));
+        fromGit("shop.a=1", "drift=keep").statusCode(200).body("changes", empty());
+
+        // and it belongs to the other source
+        assertThat(values(store)).containsEntry("shop.moved", "2");
+        send("ci", "shop.moved=3", "source=acme/other").statusCode(200);
+    }
+
+    @Test
+    void readsOfNamesThatAreTooLongToBeStoredHideNoTypo() {
+        IntStream.range(0, 1100).forEach(i -> ConfigProvider.getConfig().getConfigValue(i + "x".repeat(3000)));
+
+        send("ci", "bank.nane=x", "unused=reject&dryRun=true").statusCode(422)
+                .body("violations[0].message", containsString("Did you mean bank.name?"));
+    }
+
+    /** The last test, because the application never forgets these reads. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void afterMoreReadsThanAreRecordedAnUnknownNameIsRejectedAsNotChecked() {
+        IntStream.range(0, 10_000).forEach(i -> ConfigProvider.getConfig().getConfigValue(i + "x".repeat(240)));
+
+        send("ci", "bank.nane=x", "unused=reject&dryRun=true").statusCode(422)
+                .body("violations[0].message", startsWith("can't be checked"))
+                .body("violations[0].message", containsString("Did you mean bank.name?"));
+        send("ci", "bank.name=x", "unused=reject&dryRun=true").statusCode(200);
     }
 
     @Test
