@@ -161,6 +161,7 @@
                                         <exclude>**/RestClientSettingsTest.java</exclude>
                                         <exclude>**/PipelineImportsTest.java</exclude>
                                         <exclude>**/RejectedValuesTest.java</exclude>
+                                        <exclude>**/NamedApplicationTest.java</exclude>
                                         <exclude>**/SpringApiTest.java</exclude>
                                         <exclude>**/StartupValuesTest.java</exclude>
                                         <exclude>**/TracesTest.java</exclude>

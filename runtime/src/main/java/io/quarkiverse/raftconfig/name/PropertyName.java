@@ -29,11 +29,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PropertyName {
     public static final int BYTES_MAX = 255;
+    /** What {@link #isApplication} allows, for messages. */
+    public static final String APPLICATION_FORM = "1 to 63 characters of [A-Za-z0-9_-]";
     private static final int SHOWN_MAX = 20;
 
     /** Compiled when the first name is checked: a start only compares names. */
     private static final class Grammar {
         static final String WORD = "[\\w-]+";
+        static final Pattern PROFILE = Pattern.compile(WORD);
         static final String PLAIN = "[\\w/:@$+-]+(?: +[\\w/:@$+-]+)*+";
         static final String QUOTED = "\"(?:[ -~&&[^\"\\\\.]]|\\.(?!\\.))++\"";
         /** Of a list, or the key of a map as some libraries name it: {@code additional-properties[registry.url]}. */
@@ -43,6 +46,15 @@ public final class PropertyName {
     }
 
     private PropertyName() {
+    }
+
+    /** Whether {@code text} can be the name of an application, which is the profile of its own properties. */
+    public static boolean isApplication(String text) {
+        return text.length() <= 63 && isProfile(text);
+    }
+
+    public static boolean isProfile(String text) {
+        return Grammar.PROFILE.matcher(text).matches();
     }
 
     /** What is wrong with {@code name}, and what is allowed; null if it is valid. The text does not contain the name. */

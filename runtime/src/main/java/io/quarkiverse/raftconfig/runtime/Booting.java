@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.settings.StartupValues;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.source.Forms;
+import io.quarkiverse.raftconfig.source.OwnProperties;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.state.SeenState;
@@ -35,11 +36,12 @@ record Booting(RunningNode node, Schema schema, ConfigRecipe recipe, ReadsInterc
         StartupValues values, RaftConfigSource source, StartAttempt attempt, Set<String> earlyClasses) implements StartPhase {
 
     /**
+     * @param profiles that are active
      * @param unlistedNames true for names that are hidden from the application
      * @param expressions whether the application's configuration expands expressions
      * @throws ConfigurationException if {@code startup.values} names a revision that this node does not have
      */
-    static Booting of(RunningNode node, Schema schema, ConfigRecipe recipe, ReadsInterceptor reads,
+    static Booting of(RunningNode node, Schema schema, ConfigRecipe recipe, ReadsInterceptor reads, List<String> profiles,
             Predicate<String> unlistedNames, boolean expressions) {
         RaftConfigSettings settings = node.settings().mapping();
         ShownState view = new ShownState(node.node(), node.encryption(), node::onNotifier);
@@ -47,9 +49,11 @@ record Booting(RunningNode node, Schema schema, ConfigRecipe recipe, ReadsInterc
         if (!values.areAll()) {
             RaftConfigLog.LOG.valuesLeftOut(node.id(), values.setting());
         }
-        RaftConfigSource source = new RaftConfigSource(values.state(), node.nameRules()::isProtected, unlistedNames,
-                new Forms(schema::isMap, schema::isMappedMap, schema::isSingle), settings.ordinal(), expressions,
-                node::onNotifier);
+        Forms forms = new Forms(schema::isMap, schema::isMappedMap, schema::isSingle);
+        OwnProperties own = settings.application()
+                .map(name -> new OwnProperties(name, profiles, forms, node.nameRules()::namesOfSetting)).orElse(null);
+        RaftConfigSource source = new RaftConfigSource(values.state(), node.nameRules()::isProtected, unlistedNames, forms, own,
+                settings.ordinal(), expressions, node::onNotifier);
         SeenState first = values.state().get();
         List<String> unlisted = first.properties().keySet().stream().filter(unlistedNames).toList();
         if (!unlisted.isEmpty()) {

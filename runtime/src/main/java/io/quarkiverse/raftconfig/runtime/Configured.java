@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -46,6 +47,17 @@ record Configured(Booting booting, SmallRyeConfig config, ClassLoader classes, L
         });
         var unused = parts.follow(state.get());
         return new Configured(booting, config, classes, liveValues, parts);
+    }
+
+    /** The name of the application. */
+    String name() {
+        return booting.node().settings().mapping().application()
+                .or(() -> config.getOptionalValue("quarkus.application.name", String.class)).orElse("application");
+    }
+
+    /** The profiles whose stored properties the application reads; the first one wins. */
+    List<String> profiles() {
+        return booting.source().profiles(config);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.runtime;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,11 @@ public final class RaftConfigHolder {
 
     public static RaftConfigSettings.Rights rights() {
         return running().settings().mapping().rights();
+    }
+
+    /** The setting {@code application}. */
+    public static Optional<String> application() {
+        return running().settings().mapping().application();
     }
 
     public static RaftConfigSettings.Console console() {

@@ -100,7 +100,7 @@ public class RaftConfigProducers {
     @Singleton
     CallingThread callingThread() {
         RunningNode node = RaftConfigHolder.running();
-        return new QuarkusCallingThread(application().configured().classes(), application().name(), node.times());
+        return new QuarkusCallingThread(application().configured().classes(), application().configured().name(), node.times());
     }
 
     @Produces

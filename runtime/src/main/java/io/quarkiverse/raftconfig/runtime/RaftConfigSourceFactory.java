@@ -63,7 +63,8 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         security.reportsTo(node.nameRules());
         SecuritySettingsInterceptor.readAll(context.iterateNames(), context::getValue);
         ConfigRecipe recipe = ConfigRecipe.of(builder);
-        Booting booting = Booting.of(node, schema, recipe, reads, notMapped(context, schema).and(name -> !recipe.ignores(name)),
+        Booting booting = Booting.of(node, schema, recipe, reads, context.getProfiles(),
+                notMapped(context, schema).and(name -> !recipe.ignores(name)),
                 isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true));
         node.enter(booting);
         RaftConfigSource source = booting.source();

@@ -45,7 +45,7 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
         Keepers keepers = new Keepers(schema, seen, readers, configured.parts(),
                 new Keepers.Start(booting.attempt().first().imagined(), booting.earlyClasses(),
                         config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames()));
-        PropertyUses uses = new PropertyUses(schema, seen, readers, names, config.getProfiles(), configured.parts(), keepers);
+        PropertyUses uses = new PropertyUses(schema, seen, readers, names, configured.profiles(), configured.parts(), keepers);
         ImaginedConfig imagined = new ImaginedConfig(schema, config, booting.source(), booting.reads(), booting.recipe(),
                 configured.classes());
         OldValues oldValues = new OldValues(schema, uses, keepers, seen, imagined, booting.values().state());
@@ -74,11 +74,6 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
         return configured.parts();
     }
 
-    /** The name of the application. */
-    String name() {
-        return configured.config().getOptionalValue("quarkus.application.name", String.class).orElse("application");
-    }
-
     /** Created on demand, because the application's validator is slow to create. */
     ApplicationChecks checks(Validator validator) {
         Schema schema = booting().schema();
@@ -99,9 +94,9 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
     void answerOtherNodes() {
         Booting booting = booting();
         RunningNode node = booting.node();
-        Build build = new Build(name(), booting.schema().fingerprint());
+        Build build = new Build(configured.name(), booting.schema().fingerprint());
         node.onNotifier(() -> {
-            node.node().runs(new ApplicationHere(build, uses, Set.copyOf(configured.config().getProfiles()), node.nameRules(),
+            node.node().runs(new ApplicationHere(build, uses, Set.copyOf(configured.profiles()), node.nameRules(),
                     booting.view(), parts(), booting.values().areAll() ? new SelfJudgement(configured.liveValues()) : null));
             Loop.unlessStopped(() -> TypedSecrets.watch(node, booting.schema()));
         });

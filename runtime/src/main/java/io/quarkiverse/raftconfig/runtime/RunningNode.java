@@ -214,7 +214,7 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
 
     @Override
     public Readiness readiness() {
-        return settings.mapping().health().readiness();
+        return settings.readiness();
     }
 
     @Override

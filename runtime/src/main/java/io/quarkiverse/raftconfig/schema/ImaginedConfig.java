@@ -14,12 +14,15 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
+import io.quarkiverse.raftconfig.source.OwnProperties;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.source.ResolvedSource;
 import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
@@ -67,6 +70,20 @@ public final class ImaginedConfig {
 
     ConfigRecipe recipe() {
         return recipe;
+    }
+
+    /** Whether {@code change} can hide or reveal the elements of a shared list. */
+    boolean mayReplaceList(Change change) {
+        OwnProperties own = source.own();
+        return own != null && own.isElement(change.name());
+    }
+
+    /** {@code changes}, and a removal of each element of a shared list that they hide or reveal. */
+    List<Change> withReplacedLists(List<Change> changes, ImaginedState before, ImaginedState after) {
+        OwnProperties own = source.own();
+        return own == null ? changes
+                : Stream.concat(own.hiddenInOne(before, after, changes.stream().map(Change::name).toList()).stream()
+                        .map(it -> new Change(it.name(), null, Expectation.none())), changes.stream()).toList();
     }
 
     /** Calls {@code reader} on this thread while the configuration has the stored values of {@code state}. */

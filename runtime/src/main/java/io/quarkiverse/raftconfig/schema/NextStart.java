@@ -65,7 +65,7 @@ public final class NextStart {
     public boolean mayDependOn(Change change) {
         List<Change> alone = List.of(change);
         Readers readers = uses.readersAtOnce();
-        if (readers == null) {
+        if (readers == null || config.mayReplaceList(change)) {
             return true;
         }
         List<Need> needs = needs(alone, readers);
@@ -83,8 +83,8 @@ public final class NextStart {
      */
     public List<Violation> problems(List<Change> changes, ImaginedState before) {
         ImaginedState after = before.after(changes);
-        return needs(changes, uses.readers()).stream().filter(it -> !it.problems(after, true).isEmpty())
-                .filter(it -> isMet(it, before))
+        return needs(config.withReplacedLists(changes, before, after), uses.readers()).stream()
+                .filter(it -> !it.problems(after, true).isEmpty()).filter(it -> isMet(it, before))
                 .flatMap(it -> it.problems(after, false).stream()).distinct().toList();
     }
 

@@ -26,6 +26,15 @@ public interface RaftConfigSettings {
     }
 
     /**
+     * The name of this application in a store that several applications share: 1 to 63 characters of `[A-Za-z0-9_-]`. With
+     * `orders`, it reads the stored property `%orders.x` as `x`. That property wins against the stored `x` and `%prod.x`, and
+     * against sources with a lower ordinal, such as `application.properties`. With a name, `health.readiness` defaults to
+     * `once`.
+     */
+    @ConfigDocDefault("none")
+    Optional<String> application();
+
+    /**
      * The name of this node in the cluster: 1 to 63 characters of `[A-Za-z0-9._-]`, the first a letter or a digit. The start
      * fails if the data directory belongs to a node with another name.
      */
@@ -485,6 +494,7 @@ public interface RaftConfigSettings {
          * all replicas and followers stop being ready when the cluster loses its majority.
          */
         @WithDefault("leader")
+        @ConfigDocDefault("leader; once if the application has a name")
         Readiness readiness();
 
         enum Readiness {

@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.ports.NodeSettings;
 import io.quarkiverse.raftconfig.secrets.Keyring;
+import io.quarkiverse.raftconfig.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.state.HistoryLimits;
 import io.quarkiverse.raftconfig.state.StoreLimits;
 import io.quarkiverse.raftconfig.wire.FeedSettings;
@@ -38,19 +39,21 @@ import io.quarkus.runtime.LaunchMode;
  * @param pods null without {@code discovery.service}
  * @param tls how the nodes secure their connections
  * @param dataDir null for a temporary directory, the default of test mode; on a follower, null for none
+ * @param readiness {@code health.readiness}, whose default depends on {@code application}
  * @param mapping all settings as they were read
  * @param initial the values of all settings that were visible when the node started
  * @param given all names below {@code quarkus.raft-config} that are set
  */
 public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap<NodeId, String> members,
-        @Nullable StatefulSetPods pods, PeerTls tls, @Nullable Path dataDir, RaftConfigSettings mapping,
-        Map<String, String> initial, GivenNames given) {
+        @Nullable StatefulSetPods pods, PeerTls tls, @Nullable Path dataDir, Readiness readiness,
+        RaftConfigSettings mapping, Map<String, String> initial, GivenNames given) {
     public Settings {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
     }
 
     public Settings withoutMembers() {
-        return new Settings(launchMode, nodeId, Collections.emptySortedMap(), null, tls, dataDir, mapping, initial, given);
+        return new Settings(launchMode, nodeId, Collections.emptySortedMap(), null, tls, dataDir, readiness, mapping, initial,
+                given);
     }
 
     public NameRules nameRules(DeclaredNames declared) {

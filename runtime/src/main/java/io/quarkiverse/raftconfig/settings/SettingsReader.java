@@ -28,6 +28,7 @@ import io.quarkiverse.raftconfig.codec.SharedSecret;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.RaftSettings;
 import io.quarkiverse.raftconfig.name.PropertyName;
+import io.quarkiverse.raftconfig.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.source.ResolvedSource;
 import io.quarkiverse.raftconfig.wire.PeerKeys;
 import io.quarkiverse.raftconfig.wire.tls.PeerTls;
@@ -185,6 +186,7 @@ public final class SettingsReader {
         if (!tls.allowsPeers() && (members.size() > 1 || settings.join().isPresent())) {
             problem("peer.secret", "is not set. " + TlsSettings.REQUIRED);
         }
+        checkApplication(settings);
         checkJoining(settings);
         if (!Settings.isOnItsOwn(launchMode, settings)) {
             new FollowChecks(settings, tls, this::problem).check(!launchMode.isDevOrTest() && isBlank("follow"));
@@ -198,7 +200,25 @@ public final class SettingsReader {
             throw new ConfigurationException("The settings of quarkus.raft-config can't be used:\n  - "
                     + String.join("\n  - ", problems.values()), new TreeSet<>(problems.keySet()));
         }
-        return new Settings(launchMode, nodeId, members, pods, tls, dataDir(settings), settings, seen, given);
+        return new Settings(launchMode, nodeId, members, pods, tls, dataDir(settings), readiness(settings), settings, seen,
+                given);
+    }
+
+    private Readiness readiness(RaftConfigSettings settings) {
+        ConfigValue given = context.getValue(key("health.readiness"));
+        Readiness readiness = settings.health().readiness();
+        boolean isDefault = readiness == Readiness.LEADER
+                && (given == null || given.getValue() == null || given.getConfigSourceOrdinal() == Integer.MIN_VALUE);
+        return isDefault && settings.application().isPresent() ? Readiness.ONCE : readiness;
+    }
+
+    private void checkApplication(RaftConfigSettings settings) {
+        settings.application().filter(it -> !PropertyName.isApplication(it))
+                .ifPresent(it -> problem("application", it, PropertyName.APPLICATION_FORM));
+        if (!launchMode.isDevOrTest() && isUnresolved("application")) {
+            problem("application", "refers to a property or environment variable that is not set. Set it, because without a "
+                    + "name the application would not get its own properties");
+        }
     }
 
     private @Nullable NodeId nodeId(RaftConfigSettings settings) {

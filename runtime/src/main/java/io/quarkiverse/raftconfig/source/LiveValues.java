@@ -98,7 +98,7 @@ public final class LiveValues implements LivePart {
     /** If this thread records {@link Inputs}, they now include which names there are below {@code prefix}. */
     public void dependOnNamesBelow(String prefix) {
         source.lists(prefix);
-        config.getProfiles().forEach(it -> source.lists(prefix.isEmpty() ? "%" + it : Name.withProfile(it, prefix)));
+        source.profiles(config).forEach(it -> source.lists(prefix.isEmpty() ? "%" + it : Name.withProfile(it, prefix)));
     }
 
     /** Refreshes the names that the configuration has cached with those of {@code state}. Ignores an older state. */

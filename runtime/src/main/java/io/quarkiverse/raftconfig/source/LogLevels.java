@@ -51,7 +51,7 @@ public final class LogLevels implements LivePart {
     @Override
     public synchronized CompletableFuture<Void> follow(SeenState state) {
         Set<String> now = new TreeSet<>();
-        Stream.concat(Stream.of(""), config.getProfiles().stream().map(profile -> Name.withProfile(profile, "")))
+        Stream.concat(Stream.of(""), source.profiles(config).stream().map(profile -> Name.withProfile(profile, "")))
                 .flatMap(profile -> new ConfigTable(state.revision(), state.properties())
                         .below(profile + "quarkus.log.").properties().values().stream())
                 .flatMap(it -> Stream.ofNullable(LogLevel.category(it.name()))).forEach(now::add);
@@ -123,7 +123,13 @@ public final class LogLevels implements LivePart {
                         : List.of("quarkus.log.category.\"" + category + "\"." + setting,
                                 "quarkus.log.category." + category + "." + setting);
         return names.stream().map(this::value).filter(it -> it.getValue() != null && LogLevel.isValue(it.getValue()))
-                .max(Comparator.comparingInt(ConfigValue::getConfigSourceOrdinal)).orElse(null);
+                .max(Comparator.comparingInt(ConfigValue::getConfigSourceOrdinal).thenComparing(this::isOfApplication))
+                .orElse(null);
+    }
+
+    private boolean isOfApplication(ConfigValue value) {
+        OwnProperties own = source.own();
+        return own != null && own.application().equals(value.getProfile());
     }
 
     private ConfigValue value(String name) {

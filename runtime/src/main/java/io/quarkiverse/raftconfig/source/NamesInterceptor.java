@@ -18,7 +18,8 @@ import io.smallrye.config.ConfigValue;
  * Lets this extension list the names of the configuration while another config source can't list its own: it takes the names
  * that the other sources had last. Otherwise lists, maps and all that follows changes would miss a write with a new name.
  * <p>
- * It is next to the sources, so that profiles and former names apply to the result.
+ * It is next to the sources, so that profiles and former names apply to the result. The {@link OwnProperties} need that place
+ * too. They have no interceptor of their own, because it would slow the reads of applications without a name.
  */
 @Priority(0)
 public final class NamesInterceptor implements ConfigSourceInterceptor {
@@ -34,13 +35,26 @@ public final class NamesInterceptor implements ConfigSourceInterceptor {
 
     @Override
     public @Nullable ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
-        return context.proceed(name);
+        RaftConfigSource replicated = source;
+        if (replicated == null) {
+            return context.proceed(name);
+        }
+        OwnProperties own = replicated.own();
+        return own == null ? context.proceed(name) : own.value(context, name, replicated);
     }
 
     @Override
     public Iterator<String> iterateNames(ConfigSourceInterceptorContext context) {
         RaftConfigSource replicated = source;
-        if (replicated == null || !RaftConfigSource.isReading()) {
+        if (replicated == null) {
+            return context.iterateNames();
+        }
+        OwnProperties own = replicated.own();
+        return own == null ? all(context, replicated) : own.names(all(context, replicated), replicated);
+    }
+
+    private Iterator<String> all(ConfigSourceInterceptorContext context, RaftConfigSource replicated) {
+        if (!RaftConfigSource.isReading()) {
             return context.iterateNames();
         }
         return Stream.concat(replicated.without(() -> others(context)).stream(), replicated.getPropertyNames().stream())

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.source;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
@@ -60,20 +62,28 @@ public final class RaftConfigSource implements ConfigSource {
     private final int ordinal;
     private final boolean expressions;
     private final Forms forms;
+    private final @Nullable OwnProperties own;
     private final LastValues lastValues;
     private volatile BothForms bothForms = new BothForms(NOTHING.version(), Set.of());
     /** How the names were read that the configuration has cached. */
     private volatile @Nullable Reading namesRead;
 
+    /** For an application without a name. */
+    public RaftConfigSource(Supplier<SeenState> state, Predicate<String> protectedNames,
+            Predicate<String> unlistedNames, Forms forms, int ordinal, boolean expressions, Executor background) {
+        this(state, protectedNames, unlistedNames, forms, null, ordinal, expressions, background);
+    }
+
     /**
      * @param state returns the applied state, without blocking
      * @param protectedNames true for protected names
      * @param unlistedNames true for names that are not listed, though a lookup returns their values
+     * @param own null if the application has no name. Otherwise the configuration needs a {@link NamesInterceptor}
      * @param expressions whether the application's configuration expands expressions (MP Config §5.1.4)
      * @param background runs slow tasks, so that readers don't wait; it may drop a task, and must not throw
      */
-    public RaftConfigSource(Supplier<SeenState> state, Predicate<String> protectedNames,
-            Predicate<String> unlistedNames, Forms forms, int ordinal, boolean expressions, Executor background) {
+    public RaftConfigSource(Supplier<SeenState> state, Predicate<String> protectedNames, Predicate<String> unlistedNames,
+            Forms forms, @Nullable OwnProperties own, int ordinal, boolean expressions, Executor background) {
         this.state = state;
         this.protectedNames = protectedNames;
         this.unlistedNames = unlistedNames;
@@ -81,6 +91,7 @@ public final class RaftConfigSource implements ConfigSource {
         this.expressions = expressions;
         this.background = background;
         this.forms = forms;
+        this.own = own;
         SeenState now = state.get();
         this.newestIndex = new Index(now, values(now));
         this.lastValues = new LastValues(this::shown, forms, state, this::mayMissNames, shownIn(now));
@@ -119,6 +130,10 @@ public final class RaftConfigSource implements ConfigSource {
     }
 
     private @Nullable Property inFrontOf(Property property, ApplicationState state) {
+        Property ofApplication = own == null ? null : own.inFrontOf(property.name(), state);
+        if (ofApplication != null) {
+            return ofApplication;
+        }
         BothForms known = bothForms;
         return known.areOf(state) && !known.properties.contains(property.name()) ? null : forms.inFrontOf(property, state);
     }
@@ -141,9 +156,20 @@ public final class RaftConfigSource implements ConfigSource {
         return forms;
     }
 
+    /** Null if the application has no name. */
+    public @Nullable OwnProperties own() {
+        return own;
+    }
+
+    /** The profiles whose stored properties the application reads; the first one wins. Its name is one of them. */
+    public List<String> profiles(SmallRyeConfig config) {
+        return own == null ? config.getProfiles()
+                : Stream.concat(Stream.of(own.application()), config.getProfiles().stream()).distinct().toList();
+    }
+
     /**
      * The replicated property that hides the one called {@code name}, because it is a later write of the same list or map in
-     * another form; null if there is none.
+     * another form, or one of the {@link OwnProperties}; null if there is none.
      */
     @Nullable
     String hiddenBy(String name) {
@@ -181,6 +207,10 @@ public final class RaftConfigSource implements ConfigSource {
         Map<String, Property> shown = new HashMap<>(state.properties());
         shown.keySet().removeIf(this::isHidden);
         forms.hidden(inBothForms(state), state.properties()).forEach(shown::remove);
+        OwnProperties ofApplication = own;
+        if (ofApplication != null && ofApplication.areIn(state)) {
+            shown.keySet().removeIf(it -> ofApplication.inFrontOf(it, state) != null);
+        }
         return shown;
     }
 

@@ -32,6 +32,7 @@ import io.quarkiverse.raftconfig.client.TestWrites;
 import io.quarkiverse.raftconfig.core.Role;
 import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.settings.TestSettings;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.Rollback;
@@ -40,6 +41,9 @@ import io.quarkiverse.raftconfig.wire.tls.FollowToken;
 import io.quarkiverse.raftconfig.write.WriteRules;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfig;
+import io.smallrye.config.SmallRyeConfigBuilder;
 
 /** Nodes that follow a cluster of one, over real sockets. */
 class FollowingNodesTest {
@@ -75,6 +79,34 @@ class FollowingNodesTest {
         for (RunningNode node : List.of(member, follower)) {
             assertThat(node.node().awaitOnFollowers(2, 5000).toCompletableFuture().get(10, TimeUnit.SECONDS))
                     .isEqualTo(new Reply.Awaited(1, 0, 0));
+        }
+    }
+
+    @Test
+    void aFollowerWithANameStartsWithItsOwnPropertiesAndGetsTheirChanges() throws Exception {
+        // given a member of another application, with a shared and an own value
+        RunningNode member = startMember("%orders.");
+        write(member, "%prod.greeting", "shared");
+        write(member, "%orders.greeting", "own");
+
+        // when the configuration of a follower is built as in an application
+        SmallRyeConfigBuilder builder = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile("prod")
+                .withSources(new PropertiesConfigSource(Map.of("%prod.greeting", "file",
+                        "quarkus.raft-config.application", "orders", "quarkus.raft-config.node-id", "follower",
+                        "quarkus.raft-config.follow", "127.0.0.1:" + memberPort, "quarkus.raft-config.peer.secret", SECRET),
+                        "file", 250))
+                .withDefaultValue("quarkus.raft-config.health.readiness", "leader");
+        try {
+            SmallRyeConfig config = new RaftConfigBuilder().configBuilder(builder).build();
+            RunningNode follower = RaftConfigHolder.running();
+
+            // then it has its own value, stays ready, and sees what it writes
+            assertThat(config.getValue("greeting", String.class)).isEqualTo("own");
+            assertThat(follower.readiness()).isEqualTo(Readiness.ONCE);
+            write(follower, "%orders.greeting", "new");
+            await().atMost(ONE_MINUTE).until(() -> config.getValue("greeting", String.class).equals("new"));
+        } finally {
+            RaftConfigHolder.stop();
         }
     }
 

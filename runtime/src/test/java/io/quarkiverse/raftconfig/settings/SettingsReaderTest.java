@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.ports.MembershipSettings;
+import io.quarkiverse.raftconfig.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
@@ -41,6 +42,22 @@ class SettingsReaderTest {
         assertThat(settings.mapping().health().readiness()).isEqualTo(RaftConfigSettings.Health.Readiness.LEADER);
         assertThat(settings.mapping().limits().valueSize().asLongValue()).isEqualTo(64 << 10);
         assertThat(settings.mapping().ordinal()).isEqualTo(270);
+    }
+
+    @Test
+    void anApplicationWithANameStaysReadyUnlessItChoosesOtherwise() {
+        assertThat(read(LaunchMode.NORMAL, Map.of()).readiness()).isEqualTo(Readiness.LEADER);
+        assertThat(read(LaunchMode.NORMAL, Map.of("application", "orders")).readiness()).isEqualTo(Readiness.ONCE);
+        for (Readiness chosen : Readiness.values()) {
+            assertThat(read(LaunchMode.NORMAL, Map.of("application", "orders", "health.readiness", chosen.name())).readiness())
+                    .isEqualTo(chosen);
+        }
+    }
+
+    @Test
+    void aNameFromAMissingVariableFailsTheStart() {
+        assertThatThrownBy(() -> read(LaunchMode.NORMAL, Map.of("application", "${MISSING}")))
+                .hasMessageContaining("quarkus.raft-config.application refers to");
     }
 
     @Test
@@ -238,6 +255,8 @@ class SettingsReaderTest {
             "idempotency.keys    | 0                 | a number of at least 1",
             "history.revisions   | 0                 | a number of at least 1",
             "history.age         | 0s                | a duration from 1ms",
+            "application         | acme.orders       | 1 to 63 characters",
+            "application         | orders,billing    | 1 to 63 characters",
             "health.readiness    | sometimes         | leader",
             "snapshot.entries    | 0                 | a number of at least 1",
             "snapshot.size       | 0                 | a size from 1 byte to 64M",

@@ -17,13 +17,13 @@ import io.quarkiverse.raftconfig.write.ImportSource;
  *
  * @param replaces whether to remove properties that the file does not have
  * @param skipsRefused whether to leave out properties that can't be stored, and import the others
- * @param prefix of the names that it may change; empty for all
+ * @param prefix of the stored names that it may change; empty for all
  * @param keepsSecrets whether to write only the secrets that the store lacks
  * @param source null if the file has none
  * @param keepsDrift whether to leave out what others have changed since the last import from the source
  */
-record ImportOptions(boolean replaces, boolean skipsRefused, String prefix, boolean keepsSecrets, boolean keepsLogLevels,
-        @Nullable ImportSource source, boolean keepsDrift, Guards guards) {
+record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile application, String prefix, boolean keepsSecrets,
+        boolean keepsLogLevels, @Nullable ImportSource source, boolean keepsDrift, Guards guards) {
 
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
     /** A URL with a user may have a token, which everybody could read in the history. */
@@ -33,7 +33,8 @@ record ImportOptions(boolean replaces, boolean skipsRefused, String prefix, bool
     private static final int COMMENT_LENGTH_MAX = 600;
 
     static ImportOptions of(Call call, WriteRequest request) {
-        String prefix = call.prefix();
+        ApplicationFile application = ApplicationFile.ofImport(call);
+        String prefix = application.stored(call.prefix());
         String drift = call.oneOf("drift", "reject", "keep", "overwrite");
         ImportSource source = source(call, request, prefix);
         if (source == null && drift != null) {
@@ -42,7 +43,7 @@ record ImportOptions(boolean replaces, boolean skipsRefused, String prefix, bool
         Guards guards = new Guards(removalsMax(call), call.oneOf("unused", "reject") != null,
                 drift == null || drift.equals("reject") ? source : null);
         return new ImportOptions("replace".equals(call.oneOf("mode", "merge", "replace")),
-                call.oneOf("skip", "refused") != null, prefix, call.oneOf("secrets", "missing") != null,
+                call.oneOf("skip", "refused") != null, application, prefix, call.oneOf("secrets", "missing") != null,
                 call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), guards);
     }
 

@@ -86,7 +86,8 @@ final class PropertyFiles {
 
     Uni<ResponseBuilder> export(Call call) {
         String named = call.oneOf("format", FORMATS);
-        String prefix = call.prefix();
+        ApplicationFile application = ApplicationFile.ofExport(call);
+        String prefix = application.stored(call.prefix());
         Long revision = call.revision("revision");
         Caller.of(call).requireReadBelow(prefix);
         ReadOptions options = call.readOptions();
@@ -96,16 +97,17 @@ final class PropertyFiles {
         // With the parameter, each format has a URL of its own.
         int representation = named == null ? format.representation() : 0;
         return client.read(options).flatMap(state -> responses.large(call.context(),
-                () -> file(format, prefix, state.lastingAt(PropertyReads.at(revision, state).revision()),
+                () -> file(format, application, prefix, state.lastingAt(PropertyReads.at(revision, state).revision()),
                         representation)));
     }
 
-    private ResponseBuilder file(FileFormat format, String prefix, ConfigTable table, int representation) {
+    private ResponseBuilder file(FileFormat format, ApplicationFile application, String prefix, ConfigTable table,
+            int representation) {
         // A list can be stored in two forms, of which the newer counts. An import would make both equally new.
         Set<String> former = shadows.inFormerForm(table.properties());
         List<Property> properties = table.page(prefix, null, Integer.MAX_VALUE).stream()
-                .filter(it -> !former.contains(it.name())).toList();
-        byte[] text = format.write(properties, name -> Views.isSecret(table.properties().get(name), names))
+                .filter(it -> !former.contains(it.name())).map(application::inFile).toList();
+        byte[] text = format.write(properties, name -> Views.isSecret(table.properties().get(application.stored(name)), names))
                 .getBytes(StandardCharsets.UTF_8);
         return Response.ok(text, format.type().withCharset("UTF-8")).header("ETag", ETags.of(table.revision(), representation));
     }
@@ -149,15 +151,19 @@ final class PropertyFiles {
     private SortedMap<String, @Nullable String> read(FileFormat format, String text, ImportOptions options) {
         OtherContent.rejectText(text, format);
         FileValues file = format.read(text, client.rules().limits().importBytes());
-        SortedMap<String, @Nullable String> values = new TreeMap<>(file.byName());
-        values.keySet().removeIf(it -> options.ignores(it, names));
+        SortedMap<String, @Nullable String> inFile = new TreeMap<>(file.byName());
+        inFile.keySet().removeIf(it -> options.ignores(it, names));
+        SortedMap<String, @Nullable String> values = options.application().stored(inFile, names::isSecret);
         boolean hasProperties = values.entrySet().stream().anyMatch(it -> it.getValue() != null || names.isSecret(it.getKey()));
-        if (!hasProperties && !file.isEmptyOnPurpose()) {
+        if (values.isEmpty() && !inFile.isEmpty()) {
+            throw Problem.invalid("body", "has only properties for other profiles than "
+                    + String.join(",", options.application().profiles()) + ". Check the parameter profile");
+        } else if (!hasProperties && !file.isEmptyOnPurpose()) {
             throw Problem.invalid("body", (text.isEmpty() ? "is empty" : "has no properties with a value")
                     + ". Check the file name: curl may send an empty body if the file does not exist. To import an empty file on "
                     + "purpose, send {} as JSON or YAML");
         }
-        OtherContent.rejectValues(values, text, format, options.replaces());
+        OtherContent.rejectValues(inFile, text, format, options.replaces());
         if (options.replaces() && file.isOnlyForProfiles() && !options.prefix().startsWith("%")) {
             throw Problem.invalid("body", "is only for some profiles of Spring, so mode=replace would remove the properties of "
                     + "all others. Import it with mode=merge, or with a prefix such as %dev.");

@@ -840,6 +840,12 @@ paths:
         Secrets are exported without their values. The ETag is the revision of the store. Quarkus reads the same names and values from
         the file if it is saved as `config/application.yaml` or `config/application.properties`.
       parameters:
+        - name: application
+          in: query
+          description: >-
+            Only the own properties of this application, without its name: `%orders.x` is exported as `x`. `prefix` applies to the
+            names in the file.
+          schema: {type: string, pattern: '^[A-Za-z0-9_-]{1,63}$'}
         - $ref: '#/components/parameters/RaftConfigFormat'
         - $ref: '#/components/parameters/RaftConfigPrefix'
         - $ref: '#/components/parameters/RaftConfigRevision'
@@ -900,6 +906,18 @@ paths:
             Changes only the properties below this, such as `shop.`, so `mode=replace` needs only the right for them. Other names in the
             file can't be stored. As for rights, `shop` does not cover `shopping.x` or `%prod.shop.x`.
           schema: {type: string, maxLength: 255}
+        - name: application
+          in: query
+          description: >-
+            Stores the file as the own properties of this application: `x` as `%orders.x`. The import changes no others, and needs
+            only the right for them. `prefix` applies to the names in the file. The response has the stored names.
+          schema: {type: string, pattern: '^[A-Za-z0-9_-]{1,63}$'}
+        - name: profile
+          in: query
+          description: >-
+            Only with `application`: the profiles whose values in the file replace those without a profile, separated by commas. The
+            last one wins, and the name of the application wins against all. Values of other profiles are ignored. The default is `prod`.
+          schema: {type: string, maxLength: 255}
         - name: source
           in: query
           description: >-
@@ -919,7 +937,9 @@ paths:
           schema: {type: string, enum: [reject, keep, overwrite], default: reject}
         - name: unused
           in: query
-          description: With `reject`, the import fails with 422 if it gives a new value to a name that the application on this node does not use.
+          description: >-
+            With `reject`, the import fails with 422 if it gives a new value to a name that the application on this node does not use,
+            or if the node can't find that out.
           schema: {type: string, enum: [reject]}
         - name: secrets
           in: query
@@ -2137,7 +2157,7 @@ components:
           description: 'How many have disconnected since. They may follow another node, and have the write.'
     RaftConfigInactiveProfile:
       type: boolean
-      description: '`true` with an `effect` if this instance ignores the property, because it does not have its profile; otherwise missing.'
+      description: '`true` with an `effect` if this instance ignores the property, because its profile is neither active nor the name of the application; otherwise missing.'
     RaftConfigDidYouMean:
       type: string
       description: With the effect `unused`, a similar name that the application reads; missing if there is none.
@@ -2821,7 +2841,7 @@ components:
           required: [name, profiles, color]
           properties:
             name: {type: string}
-            profiles: {type: array, description: The active profiles., items: {type: string}}
+            profiles: {type: array, description: 'The active profiles, after the setting `quarkus.raft-config.application`. The first one wins.', items: {type: string}}
             color: {type: [string, 'null'], description: 'The setting `quarkus.raft-config.console.color`.'}
         membership: {$ref: '#/components/schemas/RaftConfigMembership'}
         committedMembership: {$ref: '#/components/schemas/RaftConfigMembership'}

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * What the console shows besides the stored properties.
  *
  * @param application its name
- * @param profiles that are active; the first one wins
+ * @param profiles that are active, after the setting {@code application}; the first one wins
  * @param color of this environment, as in CSS
  * @param otherValues whether values of other config sources are shown
  */

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -44,9 +45,12 @@ public class SettingsProducer {
     @Singleton
     ConsoleSettings consoleSettings() {
         RaftConfigSettings.Console console = RaftConfigHolder.console();
-        String application = ConfigProvider.getConfig().getOptionalValue("quarkus.application.name", String.class)
+        Optional<String> named = RaftConfigHolder.application();
+        String application = named
+                .or(() -> ConfigProvider.getConfig().getOptionalValue("quarkus.application.name", String.class))
                 .orElse("application");
-        return new ConsoleSettings(application, ConfigUtils.getProfiles(), console.color().orElse(null), console.otherValues());
+        List<String> profiles = Stream.concat(named.stream(), ConfigUtils.getProfiles().stream()).distinct().toList();
+        return new ConsoleSettings(application, profiles, console.color().orElse(null), console.otherValues());
     }
 
     @Produces
