@@ -70,6 +70,12 @@
             <artifactId>quarkus-scheduler-deployment</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Only annotations: most tests here run without an HTTP server. -->
+        <dependency>
+            <groupId>jakarta.ws.rs</groupId>
+            <artifactId>jakarta.ws.rs-api</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-junit-internal</artifactId>

@@ -55,6 +55,12 @@
             <artifactId>quarkus-smallrye-health</artifactId>
             <optional>true</optional>
         </dependency>
+        <!-- To count requests during a trial, in an application that has an HTTP server. -->
+        <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-vertx-http</artifactId>
+            <optional>true</optional>
+        </dependency>
         <!-- For the spans of writes, in an application that has quarkus-opentelemetry. -->
         <dependency>
             <groupId>io.opentelemetry</groupId>

@@ -138,7 +138,8 @@ class ArchitectureTest {
                         MICROPROFILE_CONFIG, "jakarta.inject..", "jakarta.annotation.."));
         arrows.put(".health",
                 List.of(ours("node"), ours("ports"), ours("core"), ours("trial"), ours("settings"),
-                        "org.eclipse.microprofile.health..",
+                        "org.eclipse.microprofile.health..", "io.vertx.core..", "io.vertx.ext.web",
+                        "io.quarkus.vertx.http.runtime.filters",
                         "io.smallrye.health..", MUTINY, "jakarta.json..", "io.quarkus.arc..", "jakarta.inject..",
                         "jakarta.enterprise.."));
         arrows.put(".tool", List.of(ours("core"), ours("codec"), ours("state"), ours("store"), ours("ports"), ours("wire.tls"),

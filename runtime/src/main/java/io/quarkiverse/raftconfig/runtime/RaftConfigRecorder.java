@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
@@ -10,6 +11,7 @@ import jakarta.validation.Validator;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
+import io.quarkiverse.raftconfig.health.RequestJudge;
 import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
@@ -41,6 +43,11 @@ public class RaftConfigRecorder {
     /** Recorded at static init. See {@link ConfigContext#listNames}. */
     public void beansListNames(Set<String> identifiers) {
         ConfigContext.ofApplication().listNames(identifiers);
+    }
+
+    /** Only for an application with an HTTP server. See {@link RequestJudge#ignore}. */
+    public void trialsIgnoreRequests(String root, List<String> paths) {
+        Arc.container().instance(RequestJudge.class).get().ignore(root, paths);
     }
 
     /** Recorded at static init, for a packaged application. */

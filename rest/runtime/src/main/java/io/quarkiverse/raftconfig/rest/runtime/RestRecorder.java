@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.rest.runtime;
 
-import java.util.List;
 import java.util.Set;
 
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -11,7 +10,6 @@ import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.rest.ApiResource;
 import io.quarkiverse.raftconfig.rest.Console;
 import io.quarkiverse.raftconfig.rest.RequestFilter;
-import io.quarkiverse.raftconfig.rest.RequestJudge;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkus.arc.Arc;
@@ -44,12 +42,6 @@ public class RestRecorder {
     /** The handler for requests with invalid credentials, if Quarkus checks credentials before routing. */
     public Handler<RoutingContext> failureHandler() {
         return context -> Arc.container().instance(RequestFilter.class).get().handleFailure(context);
-    }
-
-    /** The handler for all requests. The parameter is that of {@link RequestJudge#handle}. */
-    public Handler<RoutingContext> requestJudge(List<String> others) {
-        RequestJudge judge = Arc.container().instance(RequestJudge.class).get();
-        return context -> judge.handle(context, others);
     }
 
     /** The handler for the web console. The parameters are those of {@link Console.Site}. */

@@ -1,22 +1,30 @@
-package io.quarkiverse.raftconfig.rest;
+package io.quarkiverse.raftconfig.health;
 
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.trial.Judge;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
+import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 
-/** Notices during a trial if the application fails more HTTP requests than before. Outside of trials it watches none. */
+/**
+ * Notices during a trial if the application fails more HTTP requests than before. Outside of trials it watches none. Only
+ * loaded in an application with an HTTP server.
+ */
 @Singleton
 public class RequestJudge implements Judge {
+    /** After authentication and authorization. */
+    private static final int FILTER_PRIORITY = 10;
     private static final long HANGS_NANOS = TimeUnit.SECONDS.toNanos(3);
     /** If nobody asks for so long, the trial is over. */
     private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -24,6 +32,7 @@ public class RequestJudge implements Judge {
     private static final int FAILED_MIN = 2;
     private static final double FAILED_SHARE_MIN = 0.1;
 
+    private final List<String> ignored = new CopyOnWriteArrayList<>();
     private volatile boolean isWatching;
     private volatile long askedNanos;
     /** The requests in progress, and since when. */
@@ -37,13 +46,25 @@ public class RequestJudge implements Judge {
     /** As of the last call. */
     private long seen;
 
-    /** Handles each request. Those to the paths {@code others} and below are not for the application. */
-    public void handle(RoutingContext context, List<String> others) {
+    void register(@Observes Filters filters) {
+        filters.register(this::handle, FILTER_PRIORITY);
+    }
+
+    /** Requests to {@code paths} and below are not for the application, unless a path is that of all, {@code root}. */
+    public void ignore(String root, List<String> paths) {
+        paths.stream().map(RequestJudge::withSlash).filter(it -> !it.equals(withSlash(root))).forEach(ignored::add);
+    }
+
+    private static String withSlash(String path) {
+        return path.replaceAll("/+$", "") + "/";
+    }
+
+    private void handle(RoutingContext context) {
         if (isWatching) {
             if (System.nanoTime() - askedNanos > WATCH_NANOS) {
                 isWatching = false;
                 open.clear();
-            } else if (others.stream().noneMatch(it -> (context.normalizedPath() + "/").startsWith(it + "/"))) {
+            } else if (ignored.stream().noneMatch(it -> (context.normalizedPath() + "/").startsWith(it))) {
                 watch(context);
             }
         }
