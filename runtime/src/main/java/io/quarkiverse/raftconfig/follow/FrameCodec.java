@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.follow;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,8 @@ import io.quarkiverse.raftconfig.follow.Tally.Vote;
 public final class FrameCodec {
     /** The version of frames with appended fields. Without a value for them, version 1 is written. */
     private static final int EXTENDED = 2;
+    /** A node of an earlier version announces so many builds besides its own, and leaves out the others without a sign. */
+    private static final int FORMER_BUILDS_MAX = 31;
     private static final long TIMEOUT_MILLIS_MAX = 86_400_000;
 
     /** By their codes. */
@@ -92,7 +95,7 @@ public final class FrameCodec {
                 }
             }, (in, version) -> new Frame.Answer(in.i64(), REPLIES.read(in, version)))
             .add(9, Frame.Builds.class, (out, it) -> out.all(it.builds(), FrameCodec::write),
-                    in -> new Frame.Builds(in.all(8, FrameCodec::build)))
+                    (in, version) -> new Frame.Builds(builds(in, version)))
             .add(10, Frame.Try.class, (out, it) -> {
                 out.i64(it.trial()).u8(STEPS.indexOf(it.step())).i64(it.revision())
                         .all(it.leftOut(), ByteWriter::string).all(it.one(), FrameCodec::write)
@@ -151,6 +154,8 @@ public final class FrameCodec {
             return its.about() != null;
         } else if (frame instanceof Frame.Tried tried) {
             return !tried.tally().uses().isEmpty();
+        } else if (frame instanceof Frame.Builds announced) {
+            return announced.builds().size() >= FORMER_BUILDS_MAX;
         }
         return frame instanceof Frame.Ask ask && (ask.question() instanceof Question.Write write ? write.isCopy()
                 : ask.question() instanceof Question.Read read && read.command() != null);
@@ -174,6 +179,14 @@ public final class FrameCodec {
         SortedMap<String, Long> byName = new TreeMap<>();
         in.all(12, its -> Map.entry(its.string(), its.natural())).forEach(it -> byName.put(it.getKey(), it.getValue()));
         return new Outdated(instances, byName);
+    }
+
+    private static List<Build> builds(ByteReader in, int version) {
+        List<Build> builds = new ArrayList<>(in.all(8, FrameCodec::build));
+        if (version < EXTENDED && builds.size() >= FORMER_BUILDS_MAX) {
+            builds.add(Build.UNKNOWN);
+        }
+        return builds;
     }
 
     private static Build build(ByteReader in) {

@@ -9,8 +9,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +85,7 @@ public final class Serving {
             } else if (frame instanceof Frame.Builds its) {
                 // Only a follower that may serve has others below it.
                 builds = null;
-                feed.announced = its.builds().stream().limit(mayServe ? Build.ANNOUNCED_MAX : 1).toList();
+                feed.announced = List.copyOf(Build.limited(its.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1)));
             } else if (frame instanceof Frame.Pending its) {
                 outdated = null;
                 feed.outdated = mayServe ? its.outdated() : Outdated.of(its.outdated().byName().keySet());
@@ -173,12 +171,12 @@ public final class Serving {
         return all;
     }
 
-    /** The builds of applications that follow this node, at any distance; at most {@link Build#ANNOUNCED_MAX}. */
+    /** The builds of applications that follow this node, at any distance; see {@link Build#limited}. */
     public SortedSet<Build> builds() {
         SortedSet<Build> all = builds;
         if (all == null) {
-            all = Collections.unmodifiableSortedSet(feeds.values().stream().flatMap(feed -> feed.builds().stream()).sorted()
-                    .distinct().limit(Build.ANNOUNCED_MAX).collect(Collectors.toCollection(TreeSet::new)));
+            all = Collections.unmodifiableSortedSet(
+                    Build.limited(feeds.values().stream().flatMap(feed -> feed.builds().stream()).sorted()));
             builds = all;
         }
         return all;

@@ -1,13 +1,12 @@
 package io.quarkiverse.raftconfig.follow;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.ToLongFunction;
 
 import io.quarkiverse.raftconfig.name.PropertyName;
 
@@ -105,13 +104,22 @@ public record Tally(long open, long fine, long objected, long lost, long unable,
     }
 
     public Tally and(Tally other) {
-        List<Voice> both = new ArrayList<>(voices);
-        both.addAll(other.voices);
-        SortedMap<Build, Use> all = new TreeMap<>(uses);
-        other.uses.forEach((build, use) -> all.merge(build, use, (one, two) -> one.compareTo(two) > 0 ? one : two));
-        return new Tally(open + other.open, fine + other.fine, objected + other.objected, lost + other.lost,
-                unable + other.unable, unwell + other.unwell, Stream.concat(able.stream(), other.able.stream()).toList(), both,
-                all);
+        return sum(List.of(this, other));
+    }
+
+    /** In one pass: a node may have hundreds of parts below it, with hundreds of builds. */
+    public static Tally sum(List<Tally> parts) {
+        SortedMap<Build, Use> uses = new TreeMap<>();
+        parts.forEach(part -> part.uses
+                .forEach((build, use) -> uses.merge(build, use, (one, two) -> one.compareTo(two) > 0 ? one : two)));
+        return new Tally(sum(parts, it -> it.open), sum(parts, it -> it.fine), sum(parts, it -> it.objected),
+                sum(parts, it -> it.lost), sum(parts, it -> it.unable), sum(parts, it -> it.unwell),
+                parts.stream().flatMap(it -> it.able.stream()).toList(),
+                parts.stream().flatMap(it -> it.voices.stream()).toList(), uses);
+    }
+
+    private static long sum(List<Tally> parts, ToLongFunction<Tally> count) {
+        return parts.stream().mapToLong(count).sum();
     }
 
     /** The same with what this build has done. */

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.trial;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -137,15 +138,16 @@ final class Branch {
 
     Frame.Tried answer(long now) {
         Step step = last.step();
-        Tally tally = isLeftOut ? Tally.NOBODY : own(now, step);
+        List<Tally> parts = new ArrayList<>();
+        parts.add(isLeftOut ? Tally.NOBODY : own(now, step));
         for (LowerNode node : below.values()) {
-            tally = tally.and(node.tally(now, step));
+            parts.add(node.tally(now, step));
         }
         for (Build build : missing) {
-            tally = tally.and(Tally.of(build,
+            parts.add(Tally.of(build,
                     new Voice("", build.application(), Vote.LOST, "has no instance any more that could try the values")));
         }
-        return new Frame.Tried(trial(), step, tally);
+        return new Frame.Tried(trial(), step, Tally.sum(parts));
     }
 
     private Tally own(long now, Step step) {

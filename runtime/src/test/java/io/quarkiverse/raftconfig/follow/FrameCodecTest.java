@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,23 @@ class FrameCodecTest {
         assertThat(reader.received(packets.get(1))).isNull();
         assertThat(reader.received(packets.get(2))).isEqualTo(large);
         golden().keySet().forEach(next -> assertThat(reader.received(Packets.of(next).get(0))).isEqualTo(next));
+    }
+
+    @Test
+    void anEarlierVersionMayHaveLeftOutBuilds() {
+        for (int count : List.of(30, 31, 32, 1_024)) {
+            // given builds, which this version announces without a loss
+            Frame.Builds builds = new Frame.Builds(IntStream.range(0, count).mapToObj(i -> new Build("a" + i, "1")).toList());
+            byte[] packet = Packets.of(builds).get(0);
+            assertThat(new Packets().received(packet)).isEqualTo(builds);
+
+            // when they come in version 1, whose nodes stop at 31 besides their own, then others may be unknown
+            packet[1] = 1;
+            assertThat(new Packets().received(packet)).isInstanceOfSatisfying(Frame.Builds.class, read -> {
+                assertThat(read.builds()).containsAll(builds.builds());
+                assertThat(read.builds().contains(Build.UNKNOWN)).as(count + " builds").isEqualTo(count > 30);
+            });
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -121,6 +122,41 @@ class ServingRulesTest {
 
         // when the application is asked, then the other one gets the question
         assertThat(serving.ask(1, 1_000, new Question.Check(orders, Bytes.EMPTY))).isEqualTo(2);
+    }
+
+    @Test
+    void hundredsOfBuildsAreKnownAndPassedOn() {
+        Build own = new Build("shop", "1");
+        publish();
+        follow(1, "one:1");
+
+        serving.received(now, 1, new Frame.Builds(builds("a", 400)), true);
+
+        assertThat(Build.announced(serving.builds(), own)).hasSize(401).contains(own).doesNotContain(Build.UNKNOWN);
+        assertThat(serving.ask(1, 1_000, new Question.Check(new Build("a399", "1"), Bytes.EMPTY))).isEqualTo(1);
+    }
+
+    @Test
+    void buildsBeyondTheLimitAreReportedAsUnknown() {
+        // given as many builds as a node announces
+        Build own = new Build("zoo", "1");
+        publish();
+        follow(1, "one:1");
+        serving.received(now, 1, new Frame.Builds(builds("a", 1_024)), true);
+        assertThat(serving.builds()).hasSize(1_024).doesNotContain(Build.UNKNOWN);
+
+        // when there is one more: on this node, on another follower, or on the same one
+        assertThat(Build.announced(serving.builds(), own)).hasSize(1_024).contains(own, Build.UNKNOWN);
+        follow(2, "two:1");
+        serving.received(now, 2, new Frame.Builds(builds("b", 1)), true);
+        assertThat(serving.builds()).hasSize(1_024).contains(Build.UNKNOWN);
+        serving.closed(2);
+        serving.received(now, 1, new Frame.Builds(builds("a", 1_025)), true);
+        assertThat(serving.builds()).hasSize(1_024).contains(Build.UNKNOWN);
+    }
+
+    private static List<Build> builds(String prefix, int count) {
+        return IntStream.range(0, count).mapToObj(i -> new Build(prefix + i, "1")).toList();
     }
 
     private void publish() {

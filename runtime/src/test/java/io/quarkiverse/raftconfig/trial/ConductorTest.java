@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,14 @@ class ConductorTest {
         // then one of each is asked to use the values
         assertThat(next.step()).isEqualTo(Step.ONE);
         assertThat(next.one()).containsExactly(ORDERS, SHOP);
+    }
+
+    @Test
+    void alsoWithHundredsOfBuilds() {
+        List<Build> builds = IntStream.range(100, 500).mapToObj(i -> new Build("app-" + i, "1")).toList();
+        Tally ready = builds.stream().map(it -> all(2, it, Vote.FINE)).reduce(Tally.NOBODY, Tally::and);
+
+        assertThat(play(conductor, CALL_MILLIS, ready).one()).isEqualTo(builds);
     }
 
     @Test
