@@ -1,8 +1,9 @@
 package io.quarkiverse.raftconfig.node.trial;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ import io.quarkiverse.raftconfig.follow.Frame;
 import io.quarkiverse.raftconfig.follow.FrameCodec;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.ports.Loop;
 import io.quarkiverse.raftconfig.state.CommandCodec;
@@ -38,17 +41,17 @@ import io.quarkiverse.raftconfig.state.Transaction;
  * The applications that read the properties: on the members, and on all followers. Members announce to each other which builds
  * run on them and below them. So a write asks one instance of each, and nobody if there is only one build.
  * <p>
- * An application may be faulty, or in wrong hands. So it can delay and reject only a few writes. Thread-safe.
+ * An application may be faulty, or in wrong hands. So it can delay and reject only a few writes, except those of its own
+ * names, {@code %application.x}. Thread-safe.
  */
 public final class Applications {
     static final long ANSWER_MILLIS_MAX = 1_000;
     /** A build that did not answer in time is not asked for so long. */
     private static final long SILENT_MILLIS = 30_000;
-    /** How many writes other applications can reject in {@link #REJECTIONS_MILLIS}. Later rejections don't count. */
-    static final int REJECTIONS_MAX = 10;
-    private static final long REJECTIONS_MILLIS = 600_000;
     /** More are not checked: they would have to be sent to every application. */
     private static final int VALUES_BYTES_MAX = 1 << 20;
+    /** For one write, to all builds together. The builds that don't fit are not asked. */
+    private static final int SENT_BYTES_MAX = 32 << 20;
     private static final int PROBLEMS_MAX = 20;
     private static final int REASON_LENGTH_MAX = 500;
     private static final long ANNOUNCE_MILLIS = 5_000;
@@ -60,7 +63,7 @@ public final class Applications {
     /** What the connected members have announced. */
     private final ConcurrentMap<NodeId, Set<Build>> ofMembers = new ConcurrentSkipListMap<>();
     private final Map<Build, Long> silentUntilMillis = new ConcurrentHashMap<>();
-    private final Deque<Long> rejectedAtMillis = new ArrayDeque<>();
+    private final RejectionLimits rejections = new RejectionLimits();
 
     public Applications(OtherMembers others, Supplier<Followers> followers, Loop loop) {
         this.others = others;
@@ -123,11 +126,26 @@ public final class Applications {
         Bytes encoded = Bytes.wrap(CommandCodec.encode(sets));
         long answerMillis = Math.min(ANSWER_MILLIS_MAX, Math.max(1, timeoutMillis / 2));
         SortedMap<Build, CompletableFuture<Reply>> replies = new TreeMap<>();
-        builds.forEach(build -> replies.put(build, encoded.length() > VALUES_BYTES_MAX || isSilent(build)
-                ? CompletableFuture.completedFuture(Application.NOT_CHECKED)
-                : ask(new Question.Check(build, encoded), answerMillis)));
+        builds.forEach(build -> replies.put(build, CompletableFuture.completedFuture(Application.NOT_CHECKED)));
+        Map<String, Set<String>> namesByProfile = namesByProfile(sets);
+        builds.stream().filter(build -> !isSilent(build))
+                // The owners of the names come first.
+                .sorted(Comparator.comparing(build -> !namesByProfile.containsKey(build.application())))
+                .limit(encoded.length() > VALUES_BYTES_MAX ? 0 : SENT_BYTES_MAX / encoded.length())
+                .forEach(build -> replies.put(build, ask(new Question.Check(build, encoded), answerMillis)));
         return CompletableFuture.allOf(replies.values().toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> checked(replies, isForFollower, isDryRun));
+                .thenApply(done -> checked(replies, namesByProfile, isForFollower, isDryRun));
+    }
+
+    private static Map<String, Set<String>> namesByProfile(Transaction values) {
+        Map<String, Set<String>> names = new HashMap<>();
+        Stream.concat(values.changes().stream(), values.otherwise().stream()).forEach(change -> {
+            String profile = Name.of(change.name()).profile();
+            if (profile != null) {
+                names.computeIfAbsent(profile, it -> new HashSet<>()).add(change.name());
+            }
+        });
+        return names;
     }
 
     public SortedSet<Build> builds() {
@@ -181,38 +199,38 @@ public final class Applications {
         return inTime;
     }
 
-    private Checked checked(SortedMap<Build, CompletableFuture<Reply>> replies, boolean isForFollower, boolean isDryRun) {
-        List<Violation> violations = new ArrayList<>();
-        SortedSet<Build> rejecting = new TreeSet<>();
+    private Checked checked(SortedMap<Build, CompletableFuture<Reply>> replies, Map<String, Set<String>> namesByProfile,
+            boolean isForFollower, boolean isDryRun) {
+        Set<Violation> violations = new LinkedHashSet<>();
+        SortedSet<String> rejecting = new TreeSet<>();
         SortedSet<String> unchecked = new TreeSet<>();
-        replies.forEach((build, reply) -> {
+        Application here = own;
+        boolean isBinding = isDryRun;
+        for (Map.Entry<Build, CompletableFuture<Reply>> reply : replies.entrySet()) {
+            Build build = reply.getKey();
             String application = PropertyName.printable(build.application());
-            if (!(reply.join() instanceof Reply.Checked checked)) {
+            if (!(reply.getValue().join() instanceof Reply.Checked checked)) {
                 unchecked.add(application);
             } else if (!checked.problems().isEmpty()) {
-                rejecting.add(build);
-                checked.problems().stream().limit(PROBLEMS_MAX).map(it -> violation(application, it, isForFollower))
-                        .filter(it -> !violations.contains(it)).forEach(violations::add);
+                rejecting.add(application);
+                checked.problems().stream().limit(PROBLEMS_MAX)
+                        .forEach(it -> violations.add(violation(application, it, isForFollower)));
+                // Only its names in this write: otherwise it could block any write by blaming one of them.
+                Set<String> owned = namesByProfile.getOrDefault(build.application(), Set.of());
+                isBinding |= (here != null && here.build().equals(build))
+                        || checked.problems().stream().anyMatch(it -> owned.contains(it.name()));
             }
-        });
-        Application its = own;
-        boolean isByOwn = its != null && rejecting.contains(its.build());
-        if (!rejecting.isEmpty() && !isByOwn && !isDryRun && !mayReject()) {
-            violations.clear();
-            rejecting.forEach(build -> unchecked.add(PropertyName.printable(build.application())));
         }
-        return new Checked(violations, List.copyOf(unchecked));
+        if (!rejecting.isEmpty() && !isBinding && !rejections.tryReject(loop.nowMillis(), rejecting)) {
+            violations.clear();
+            unchecked.addAll(rejecting);
+        }
+        return new Checked(List.copyOf(violations), List.copyOf(unchecked));
     }
 
     private static Violation violation(String application, Reply.Problem problem, boolean isForFollower) {
         String reason = problem.reason().substring(0, Math.min(problem.reason().length(), REASON_LENGTH_MAX));
         return new Violation(PropertyName.printable(problem.name()),
                 "can't be used by the application " + application + (isForFollower ? "" : ": it " + reason));
-    }
-
-    private synchronized boolean mayReject() {
-        long now = loop.nowMillis();
-        rejectedAtMillis.removeIf(at -> now - at > REJECTIONS_MILLIS);
-        return rejectedAtMillis.size() < REJECTIONS_MAX && rejectedAtMillis.add(now);
     }
 }
