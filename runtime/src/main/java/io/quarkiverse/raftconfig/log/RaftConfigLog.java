@@ -421,10 +421,17 @@ public interface RaftConfigLog extends BasicLogger {
     void console(String portAndPath);
 
     @LogMessage(level = Logger.Level.ERROR)
-    @Message(id = 5206, value = "quarkus.raft-config.names.approval has NO EFFECT: one person can change these properties alone, because "
+    @Message(id = 5206, value = "quarkus.raft-config.names.approval has NO EFFECT, nor has names.application-approval: one "
+            + "person can change these properties alone, because "
             + "the HTTP API does not authenticate its callers. Build the application with quarkus.raft-config.rest.security=required, or "
-            + "remove names.approval.")
+            + "remove these settings.")
     void approvalWithoutSecurity();
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5207, value = "quarkus.raft-config.%s has %s, but this list ignores profiles: the glob holds for shared names, and "
+            + "for those of ALL applications. Remove the profile. To require approvals or trials for one application alone, use "
+            + "names.application-approval or names.application-trial.")
+    void profileOfGlobIgnored(String setting, String glob);
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5301, value = "Live value: %s can't be read at revision %d, after a change of %s: %s. The application "

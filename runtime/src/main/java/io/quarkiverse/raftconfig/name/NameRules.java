@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which names can't be replicated (protected names), which have secret values, and which must be tried or approved
  * before they are written. All are globs, in which {@code *} is any text. Profiles, quotes and upper case are ignored.
+ * Only {@link RestrictedNames} can have lists for one profile.
  * <p>
  * With a protected name, anyone who can write properties could take over the application. So writes of these names are
  * rejected, and if an old log or snapshot has one, the application does not see it. The same holds for names to which settings
@@ -57,9 +58,8 @@ public final class NameRules {
     private final List<Glob> protectedOnRequest;
     private final List<Glob> opened;
     private final Predicate<String> secretNames;
-    private volatile ListedNames triedFirst;
-    /** Null if their changes need no approval. */
-    private volatile @Nullable ListedNames approved;
+    private volatile RestrictedNames triedFirst;
+    private volatile RestrictedNames approved;
     /** The names to which settings of logging refer. */
     private volatile ListedNames logging = ListedNames.NONE;
     private final DeclaredNames declared;
@@ -85,16 +85,21 @@ public final class NameRules {
         this(protectedNames, secretNames, triedFirst, approved, DeclaredNames.NONE);
     }
 
+    /** Without lists for one application. */
+    public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames, List<String> triedFirst,
+            List<String> approved, DeclaredNames declared) {
+        this(protectedNames, secretNames, RestrictedNames.of(triedFirst, List.of()), RestrictedNames.of(approved, List.of()),
+                declared);
+    }
+
     /**
      * @param protectedNames globs; one with {@code !} in front permits names that other globs protect. If all have it, they
      *        permit names of {@link #PROTECTED}. The names of this extension can't be permitted, and those of the application's
      *        security only one by one, without {@code *}. Null for the default
      * @param secretNames decides by the name as it was written
-     * @param triedFirst globs, as in {@link ListedNames}
-     * @param approved the same
      */
-    public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames, List<String> triedFirst,
-            List<String> approved, DeclaredNames declared) {
+    public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames, RestrictedNames triedFirst,
+            RestrictedNames approved, DeclaredNames declared) {
         this.declared = declared;
         List<String> closing = new ArrayList<>();
         List<String> opening = new ArrayList<>();
@@ -110,8 +115,8 @@ public final class NameRules {
                 : protectedOnRequest;
         this.opened = globs(opening);
         this.secretNames = secretNames;
-        this.triedFirst = new ListedNames(triedFirst);
-        this.approved = approved.isEmpty() ? null : new ListedNames(approved);
+        this.triedFirst = triedFirst;
+        this.approved = approved;
     }
 
     public boolean isProtected(String name) {
@@ -195,12 +200,13 @@ public final class NameRules {
 
     /** The globs of {@code names.trial} and {@code names.approval}, and the names to which these settings refer. */
     public List<String> listed() {
-        return Stream.of(triedFirst, approved).filter(Objects::nonNull).flatMap(it -> it.listed().stream()).toList();
+        return Stream.of(triedFirst, approved).flatMap(RestrictedNames::listed).toList();
     }
 
-    /** Whether changes of {@code setting} need a trial, an approval or an administrator. */
+    /** Whether changes of {@code setting} need a trial, an approval or an administrator, at least for one application. */
     public boolean isRestricted(String setting) {
-        return needsApproval(setting) || isTriedFirst(setting) || LoggingSettings.include(setting);
+        return Stream.of(triedFirst, approved).flatMap(it -> it.listsOfSetting(setting)).anyMatch(it -> isListed(it, setting))
+                || LoggingSettings.include(setting);
     }
 
     /**
@@ -210,12 +216,9 @@ public final class NameRules {
      * @param canBeTried false if the application uses a new value of {@code setting} only after a restart
      */
     public synchronized void restrictReferences(String setting, Collection<String> names, boolean canBeTried) {
-        ListedNames listed = approved;
-        if (listed != null && isListed(listed, setting)) {
-            approved = listed.with(names);
-        }
-        if (canBeTried && isTriedFirst(setting)) {
-            triedFirst = triedFirst.with(names);
+        approved = approved.with(setting, list -> isListed(list, setting), names);
+        if (canBeTried) {
+            triedFirst = triedFirst.with(setting, list -> isListed(list, setting), names);
         }
         if (LoggingSettings.include(setting)) {
             logging = logging.with(names);
@@ -269,23 +272,27 @@ public final class NameRules {
 
     /** Whether a new value of {@code name} must be tried before it is written. */
     public boolean isTriedFirst(String name) {
-        return isListed(triedFirst, name);
+        return triedFirst.listsOf(name).anyMatch(it -> isListed(it, name));
+    }
+
+    /** Whether a list for the application in the profile of {@code name} requires a trial. */
+    public boolean isTriedForApplication(String name) {
+        return triedFirst.applicationListsOf(name).anyMatch(it -> isListed(it, name));
     }
 
     /** Whether a second person must approve a change of {@code name}. */
     public boolean needsApproval(String name) {
-        ListedNames its = approved;
-        return its != null && isListed(its, name);
+        return approved.listsOf(name).anyMatch(it -> isListed(it, name));
     }
 
     /** Whether a second person must approve the changes of some names. */
     public boolean haveApprovals() {
-        return approved != null;
+        return !approved.isEmpty();
     }
 
     /** From now on, no change needs approval: the callers are unknown. */
     public synchronized void turnOffApprovals() {
-        approved = null;
+        approved = RestrictedNames.NONE;
     }
 
     /**

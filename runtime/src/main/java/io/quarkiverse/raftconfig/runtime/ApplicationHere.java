@@ -45,7 +45,7 @@ record ApplicationHere(Build build, PropertyUses uses, Set<String> profiles, Nam
 
     @Override
     public boolean declares(List<String> its) {
-        return its.stream().anyMatch(uses::mayUse);
+        return its.stream().anyMatch(name -> !uses.isOfInactiveProfile(name) && uses.mayUse(name));
     }
 
     @Override

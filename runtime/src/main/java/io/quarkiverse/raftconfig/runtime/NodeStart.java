@@ -86,6 +86,7 @@ final class NodeStart {
 
     /** @throws ConfigurationException if a setting, or what it names, is the cause */
     static RunningNode start(Settings settings, DeclaredNames declared) {
+        settings.globsWithIgnoredProfile().forEach(RaftConfigLog.LOG::profileOfGlobIgnored);
         NodeStart start = new NodeStart(settings, settings.nameRules(declared));
         try {
             return settings.isFollower() ? start.startFollower() : start.startMember();

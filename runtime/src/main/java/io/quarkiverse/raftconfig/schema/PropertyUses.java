@@ -172,7 +172,8 @@ public final class PropertyUses {
      */
     public boolean needsRestart(String name) {
         readers();
-        return isKept(name, known(name));
+        // The application that owns the name may use it at once.
+        return isKept(name, known(name)) && !(isOfInactiveProfile(name) && names.isTriedForApplication(name));
     }
 
     private boolean isKept(String name, Effect effect) {

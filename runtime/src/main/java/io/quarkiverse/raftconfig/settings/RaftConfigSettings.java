@@ -364,6 +364,18 @@ public interface RaftConfigSettings {
          */
         @WithName("approval")
         Optional<List<String>> approvedNames();
+
+        /**
+         * Like `names.trial`, but each glob holds for the names of one application alone: `%orders.*` covers
+         * `%orders.timeout`, but neither `%billing.timeout` nor the shared `timeout`.
+         */
+        Optional<List<String>> applicationTrial();
+
+        /**
+         * Like `names.approval`, but each glob holds for the names of one application alone: `%orders.payments.*` covers
+         * `%orders.payments.fee`, but neither `%billing.payments.fee` nor the shared `payments.fee`.
+         */
+        Optional<List<String>> applicationApproval();
     }
 
     interface Rights {

@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.RaftSettings;
 import io.quarkiverse.raftconfig.name.DeclaredNames;
 import io.quarkiverse.raftconfig.name.NameRules;
+import io.quarkiverse.raftconfig.name.RestrictedNames;
 import io.quarkiverse.raftconfig.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.ports.NodeSettings;
 import io.quarkiverse.raftconfig.secrets.Keyring;
@@ -59,8 +60,22 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
     public NameRules nameRules(DeclaredNames declared) {
         RaftConfigSettings.Names names = mapping.names();
         return new NameRules(names.protectedNames().orElse(null),
-                names.secretNames().map(NameRules::matching).orElse(NameRules.SECRET), names.triedNames().orElse(List.of()),
-                names.approvedNames().orElse(List.of()), declared);
+                names.secretNames().map(NameRules::matching).orElse(NameRules.SECRET),
+                RestrictedNames.of(names.triedNames().orElse(List.of()), names.applicationTrial().orElse(List.of())),
+                RestrictedNames.of(names.approvedNames().orElse(List.of()), names.applicationApproval().orElse(List.of())),
+                declared);
+    }
+
+    /** By setting, the first glob with a profile in each list that ignores profiles. */
+    public SortedMap<String, String> globsWithIgnoredProfile() {
+        RaftConfigSettings.Names names = mapping.names();
+        SortedMap<String, String> found = new TreeMap<>();
+        Map.of("names.protected", names.protectedNames(), "names.secret", names.secretNames(), "names.trial",
+                names.triedNames(), "names.approval", names.approvedNames())
+                .forEach((setting, globs) -> globs.orElse(List.of()).stream()
+                        .filter(it -> it.startsWith("%") || it.startsWith("!%")).findFirst()
+                        .ifPresent(glob -> found.put(setting, glob)));
+        return found;
     }
 
     public Keyring keyring() {

@@ -28,6 +28,7 @@ import io.quarkiverse.raftconfig.codec.SharedSecret;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.RaftSettings;
 import io.quarkiverse.raftconfig.name.PropertyName;
+import io.quarkiverse.raftconfig.name.RestrictedNames;
 import io.quarkiverse.raftconfig.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.source.ResolvedSource;
 import io.quarkiverse.raftconfig.wire.PeerKeys;
@@ -195,6 +196,8 @@ public final class SettingsReader {
         checkDurations(settings);
         checkSizes(settings);
         checkRights(settings.rights());
+        checkApplicationGlobs("names.application-trial", settings.names().applicationTrial().orElse(List.of()));
+        checkApplicationGlobs("names.application-approval", settings.names().applicationApproval().orElse(List.of()));
         checkSecrets(settings.secrets());
         if (!problems.isEmpty()) {
             throw new ConfigurationException("The settings of quarkus.raft-config can't be used:\n  - "
@@ -372,6 +375,11 @@ public final class SettingsReader {
                             + " (" + limits.transactionSize().asLongValue() + " bytes), because a larger value does not fit "
                             + "into a write");
         }
+    }
+
+    private void checkApplicationGlobs(String setting, List<String> globs) {
+        globs.stream().filter(it -> !RestrictedNames.isOfApplication(it)).forEach(glob -> problem(setting, glob,
+                "globs that begin with the name of one application, such as %orders.* or %orders.payments.*"));
     }
 
     private void checkRights(RaftConfigSettings.Rights rights) {

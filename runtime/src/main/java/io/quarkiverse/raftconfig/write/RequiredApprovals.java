@@ -43,7 +43,7 @@ record RequiredApprovals(NameRules names) {
                     "A change that a second person approves needs an author, but the caller has no name");
         } else if (!transaction.compares().isEmpty() || !transaction.otherwise().isEmpty()) {
             throw Rejections.refused("compare", "is not possible for changes that a second person must approve "
-                    + "(quarkus.raft-config.names.approval). Send the changes without it");
+                    + "(quarkus.raft-config.names.approval or names.application-approval). Send the changes without it");
         } else if (trial != null && (trial.leavesOut() || trial.acceptsUnjudged())) {
             throw RejectedWrite.invalid(trial.leavesOut() ? "leaveOut" : "unjudged",
                     "must be sent with the approval, because the trial begins then");

@@ -43,8 +43,9 @@ public record RequiredTrials(WriteRules rules) {
                 || isKnown(change, state)) {
             return null;
         }
-        return "must be tried before it is written: quarkus.raft-config.names.trial lists it, or a property whose value "
-                + "refers to it. "
+        return "must be tried before it is written: quarkus.raft-config.names."
+                + (rules.names().isTriedForApplication(change.name()) ? "application-trial" : "trial")
+                + " lists it, or a property whose value refers to it. "
                 + (write.schedule().isLater() || isPlan
                         ? "That is not possible for a change that begins later. Make it then, with trial=20s. An administrator can plan it"
                         : "Add trial=20s to the request. An administrator can write it at once")

@@ -35,6 +35,7 @@ import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.client.TestWrites;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Outdated;
+import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.node.trial.Application;
 import io.quarkiverse.raftconfig.settings.TestSettings;
 import io.quarkiverse.raftconfig.state.Transaction;
@@ -61,7 +62,8 @@ class OtherApplicationsTest {
     void startMember() throws IOException {
         memberPort = freePort();
         member = start(Map.of("node-id", "a", "data-dir", directory.resolve("a").toString(), "peer.secret", SECRET,
-                "followers.host", "127.0.0.1", "followers.port", String.valueOf(memberPort), "followers.write", "orders."));
+                "followers.host", "127.0.0.1", "followers.port", String.valueOf(memberPort), "followers.write",
+                "orders.,%orders."));
         runs(member, "shop", OtherApplicationsTest::numbers);
     }
 
@@ -193,6 +195,32 @@ class OtherApplicationsTest {
         write(follower, "orders.limit", "6", false);
         write(follower, "orders.limit", "7", true);
         assertThat(unchecked).containsExactly("shop", "shop");
+    }
+
+    @Test
+    void aFollowerCanNotWriteWhatItsApplicationRejectsHoweverOftenItTries() {
+        // given a follower that may write the names of its application
+        RunningNode follower = follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text()));
+        runs(follower, "orders", OtherApplicationsTest::numbers);
+        runs(member, "shop", values -> CompletableFuture.completedFuture(List.of()));
+        awaitFollowers("orders");
+
+        // then the limit of ten rejections does not hold for them
+        for (int i = 0; i < 12; i++) {
+            assertThat(rejection(follower, "%orders.limit", "many", false).message()).contains("application orders");
+        }
+    }
+
+    @Test
+    void aListThatIgnoresTheProfileOfAGlobIsReported() {
+        try (Logged log = Logged.forOperators()) {
+            follow(memberPort, Map.of("peer.secret", SECRET, "names.approval", "fee,%orders.*", "names.trial", "fee",
+                    "names.protected", "!%orders.kafka.*", "names.application-trial", "%orders.*"));
+
+            assertThat(log.messages()).filteredOn(it -> it.contains("RAFTCFG05207")).satisfiesExactly(
+                    it -> assertThat(it).contains("names.approval has %orders.*,", "names.application-approval"),
+                    it -> assertThat(it).contains("names.protected has !%orders.kafka.*,"));
+        }
     }
 
     /** Accepts numbers only. */

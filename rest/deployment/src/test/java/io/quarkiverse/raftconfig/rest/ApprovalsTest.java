@@ -53,7 +53,9 @@ class ApprovalsTest {
             "ben", "raft-config-write", "kim", "kims", "rae", "raft-config-read", "bot", "bots");
 
     @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = application("shop.*,limits,hosts[1]");
+    static final QuarkusUnitTest APPLICATION = application("shop.*,limits,hosts[1]")
+            .overrideRuntimeConfigKey("pay.limit", "${credit.limit:100}")
+            .overrideRuntimeConfigKey("quarkus.raft-config.names.application-approval", "%orders.pay.*");
 
     @Inject
     ConfigStore store;
@@ -300,6 +302,32 @@ class ApprovalsTest {
             proposed(text("5000").put(API + "properties/" + name).then());
         }
         text("5000").put(API + "properties/banks.limit").then().statusCode(201);
+    }
+
+    @Test
+    void theNamesOfOneApplicationCanNeedApproval() {
+        String fee = API + "properties/%orders.pay.fee";
+        store.put("%orders.pay.fee", "4");
+        long before = store.snapshot().revision();
+        store.put("%orders.pay.fee", "5", WriteOptions.DEFAULTS.withUntil(Instant.now().plusSeconds(600)));
+
+        // when people change them in any way, or what they refer to, then that is a proposal
+        proposed(by("ann").delete(API + "plans/%orders.pay.fee").then());
+        proposed(by("ann").delete(fee).then());
+        proposed(text("1").put(API + "properties/%orders.pay.days?at=10m").then());
+        proposed(text("1").put(API + "properties/%orders.credit.limit").then());
+        proposed(text("%orders.pay.fee=1").header("If-Match", "*").post(API + "import").then());
+        proposed(text("%at-29261227T000000Z--orders.pay.days=1").header("If-Match", "*").post(API + "import").then());
+        proposed(text("other=1").header("If-Match", "*").post(API + "import?mode=replace").then());
+        proposed(by("ann").contentType("application/json").body(Map.of("toRevision", before, "prefix", ""))
+                .post(API + "rollbacks").then());
+        text("6").put(fee + "?dryRun=true").then().statusCode(200).body("needsApproval", equalTo(true));
+        approve("ben", proposed(text("6").put(fee).then())).statusCode(200).body("changes[0].value", equalTo("6"));
+
+        // but shared names need no approval, nor those of other applications
+        for (String name : List.of("pay.fee", "credit.limit", "%billing.pay.fee", "%billing.credit.limit", "%orders.other")) {
+            text("1").put(API + "properties/" + name).then().statusCode(201);
+        }
     }
 
     @Test

@@ -76,6 +76,7 @@ class RequiredTrialsTest {
                 .overrideConfigKey("quarkus.http.auth.basic", "true")
                 .overrideConfigKey("quarkus.security.users.embedded.enabled", "true")
                 .overrideConfigKey("quarkus.security.users.embedded.plain-text", "true")
+                .overrideRuntimeConfigKey("quarkus.raft-config.names.application-trial", "%orders.*")
                 .overrideRuntimeConfigKey("shop.limit", "${bank.limit:100}")
                 .overrideRuntimeConfigKey("quarkus.raft-config.names.trial", "shop.*,limits");
         USERS.forEach((name, role) -> application
@@ -210,6 +211,27 @@ class RequiredTrialsTest {
     void aPropertyThatNeedsARestartNeedsNoTrial() {
         by("ben").contentType("text/plain").body("Hi").put(API + "properties/shop.greeting").then().statusCode(201)
                 .body("effect", equalTo("restart")).body("needsTrial", nullValue());
+    }
+
+    @Test
+    void theNamesOfOneApplicationCanNeedATrial() {
+        rejected(by("ben").contentType("text/plain").body("1").put(API + "properties/%orders.days"));
+        rejected(by("ben").contentType("text/plain").header("If-Match", "*").body("%orders.days=1").post(API + "import"));
+        rejected(by("ben").contentType("text/plain").header("If-Match", "*").body("%at-29261227T000000Z--orders.days=1")
+                .post(API + "import?trial=10s"));
+
+        by("ben").contentType("text/plain").body("1").put(API + "properties/days").then().statusCode(201);
+        by("ben").contentType("text/plain").body("1").put(API + "properties/%billing.days").then().statusCode(201);
+    }
+
+    @Test
+    void whatThisApplicationDeclaresSaysNothingAboutTheNamesOfAnother() {
+        // given a name that needs a restart here, then it still needs a trial for the other application
+        String greeting = API + "properties/%orders.shop.greeting";
+        rejected(by("ben").contentType("text/plain").body("Hi").put(greeting));
+
+        // and that trial is possible, and does not wait for requests to this application
+        by("ben").contentType("text/plain").body("Hi").put(greeting + "?trial=10s").then().statusCode(201);
     }
 
     @Test
