@@ -21,6 +21,9 @@ public final class RestrictedNames {
     private static final Pattern OF_APPLICATION = Pattern.compile("%[\\w-]+\\.[^%.](.*[^.])?");
     /** Earlier versions may have stored {@code %{a,b}.x} and {@code %a.%b.x}. */
     private static final Pattern BETWEEN_PROFILES = Pattern.compile("[^\\w-]+");
+    /** What a stored plan or proposal has before the profile, in lower case: {@code %at-20261224T180000Z--orders.x}. */
+    private static final Pattern BEFORE_PROFILE = Pattern
+            .compile("^(?:(?:(?:at|until)(?:\\+|-\\d{8}t\\d{6}z)|proposal-[0-9a-f]{16})[\\w+-]*?--)+");
 
     private final ListedNames ofAll;
     /** By the name of the application, in lower case. */
@@ -67,11 +70,8 @@ public final class RestrictedNames {
         if (profile == null) {
             return Stream.empty();
         }
-        List<String> profiles = BETWEEN_PROFILES.splitAsStream(profile.toLowerCase(Locale.ROOT)).toList();
-        // A plan is stored, and older exports have it, as %at-20261224T180000Z--orders.x.
-        return byApplication.entrySet().stream()
-                .filter(list -> profiles.stream().anyMatch(it -> it.equals(list.getKey()) || it.endsWith("--" + list.getKey())))
-                .map(Map.Entry::getValue);
+        return BETWEEN_PROFILES.splitAsStream(BEFORE_PROFILE.matcher(profile.toLowerCase(Locale.ROOT)).replaceFirst(""))
+                .distinct().flatMap(it -> Stream.ofNullable(byApplication.get(it)));
     }
 
     /** The lists that hold for a deployed setting. Without a profile, it may be that of any application. */

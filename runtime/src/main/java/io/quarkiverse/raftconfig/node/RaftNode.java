@@ -64,6 +64,7 @@ public final class RaftNode implements Node, Cluster {
     private final int inFlightMax;
     private final Semaphore writes;
     private final Semaphore reads;
+    private final Semaphore checks;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final OtherMembers others = this::askAboutFollowers;
     private final Applications applications;
@@ -87,7 +88,7 @@ public final class RaftNode implements Node, Cluster {
         this.lifecycle = new NodeLifecycle(settings, ports, random, recovered, state, notifier);
         refuseForbiddenPeers(settings, lifecycle.status());
         this.requests = lifecycle.requests;
-        this.applications = new Applications(others, this::followers, loop);
+        this.applications = new Applications(others, this::askForCheck, this::followers, loop);
         this.participant = new ParticipantHost(status().identity().nodeId().value(), status().identity().storageId().low(),
                 loop);
         requests.members().answerForFollowers(this::answerAboutFollowers, connected -> {
@@ -97,6 +98,7 @@ public final class RaftNode implements Node, Cluster {
         this.inFlightMax = settings.inFlightMax();
         this.writes = new Semaphore(inFlightMax);
         this.reads = new Semaphore(inFlightMax);
+        this.checks = new Semaphore(inFlightMax);
     }
 
     private static void refuseForbiddenPeers(NodeSettings settings, NodeStatus status) {
@@ -255,6 +257,10 @@ public final class RaftNode implements Node, Cluster {
     private CompletionStage<List<Bytes>> askAboutFollowers(Predicate<NodeId> members, Bytes message, long timeoutMillis) {
         return begin(reads, timeoutMillis,
                 deadline -> requests.members().askAboutFollowers(members, message, deadline));
+    }
+
+    private CompletionStage<List<Bytes>> askForCheck(Predicate<NodeId> members, Bytes message, long timeoutMillis) {
+        return begin(checks, timeoutMillis, deadline -> requests.members().askAboutFollowers(members, message, deadline));
     }
 
     private CompletionStage<Bytes> answerAboutFollowers(NodeId from, Bytes message) {

@@ -44,6 +44,11 @@ record ApplicationHere(Build build, PropertyUses uses, Set<String> profiles, Nam
     }
 
     @Override
+    public boolean hasProfile(String profile) {
+        return profiles.contains(profile);
+    }
+
+    @Override
     public boolean declares(List<String> its) {
         return its.stream().anyMatch(name -> !uses.isOfInactiveProfile(name) && uses.mayUse(name));
     }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
@@ -67,13 +68,27 @@ public final class OwnProperties {
             return other;
         }
         String ownName = prefix.concat(plain);
-        // Asking all sources would double the cost of each read.
-        boolean isStored = store.getValue(ownName) != null || (other == null && store.lastValues().getValue(ownName) != null);
-        ConfigValue own = isStored ? sources.proceed(ownName) : null;
+        ConfigValue own = valueIn(store, ownName, sources);
+        if (own == null && other == null) {
+            own = valueIn(store.lastValues(), ownName, sources);
+        }
         if (own == null || (other != null && ConfigValue.CONFIG_SOURCE_COMPARATOR.compare(other, own) > 0)) {
             return other;
         }
         return isPlain ? own.withName(name).withProfile(application) : null;
+    }
+
+    /** Only the store has own properties, so the same name in another source does not count. */
+    private static @Nullable ConfigValue valueIn(ConfigSource source, String name, ConfigSourceInterceptorContext sources) {
+        String text = source.getValue(name);
+        if (text == null) {
+            return null;
+        }
+        // This value has the position of its source, which decides between equal ordinals.
+        ConfigValue found = sources.proceed(name);
+        return found == null || source.getName().equals(found.getConfigSourceName()) ? found
+                : ConfigValue.builder().withName(name).withValue(text).withRawValue(text).withConfigSourceName(source.getName())
+                        .withConfigSourceOrdinal(source.getOrdinal()).build();
     }
 
     /** The names of {@code all} sources, with those of own properties as the application asks for them. */

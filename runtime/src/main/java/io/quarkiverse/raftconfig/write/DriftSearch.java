@@ -33,7 +33,7 @@ public final class DriftSearch {
     private final long lost;
     private final Map<String, PlannedChange> plans = new HashMap<>();
     private final Map<String, Revision> lastChanges = new HashMap<>();
-    /** The names that other sources have written since {@link #base}. */
+    /** The names that other sources have written since {@link #base}, with the value that they had there. */
     private final Set<String> takenOver = new HashSet<>();
 
     public DriftSearch(SourceMarks marks) {
@@ -46,7 +46,12 @@ public final class DriftSearch {
         marks.history().forEach(made -> made.changes().forEach(it -> lastChanges.putIfAbsent(it.name(), made)));
         marks.history().takeWhile(made -> made.revision() > base.revision())
                 .filter(made -> marks.source.isMarkOfOther(made.comment()))
-                .forEach(made -> made.changes().forEach(it -> takenOver.add(it.name())));
+                .flatMap(made -> made.changes().stream()).forEach(change -> {
+                    Property after = change.after();
+                    if (after != null && hasValue(base.properties().get(change.name()), after.value())) {
+                        takenOver.add(change.name());
+                    }
+                });
     }
 
     static void check(Write write, Basis basis) {

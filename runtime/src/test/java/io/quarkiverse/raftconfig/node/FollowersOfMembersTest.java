@@ -104,6 +104,43 @@ class FollowersOfMembersTest {
         assertThat(check(joiner)).isEqualTo(Checked.BY_NOBODY);
     }
 
+    @Test
+    void checksOfManyBuildsLeaveRoomForReads() {
+        // given 1,024 builds on and behind another member, whose followers don't answer
+        members.forEach(member -> runs(member, new Build("shop", "1")));
+        SortedSet<Build> builds = new TreeSet<>();
+        for (int i = 0; i < 1_023; i++) {
+            builds.add(new Build("app-" + i, "1"));
+        }
+        cluster.node(members.get(1)).serves(new Followers() {
+            @Override
+            public SortedSet<Build> builds() {
+                return builds;
+            }
+
+            @Override
+            public CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
+                asked.add(question.build());
+                return new CompletableFuture<>();
+            }
+        });
+        runs(members.get(1), new Build("shop", "1"));
+        cluster.time().passMillis(100);
+
+        // when two writes wait for them
+        RaftNode node = cluster.node(members.get(0));
+        Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
+        List<CompletionStage<Checked>> checks = List.of(node.check(() -> values, false, 5_000),
+                node.check(() -> values, false, 5_000));
+        cluster.time().passMillis(100);
+
+        // then a read is answered
+        assertThat(asked).isNotEmpty();
+        assertThat(node.readsInProgress()).isZero();
+        cluster.get(node.readLinearizable(500));
+        checks.forEach(check -> assertThat(cluster.get(check).unchecked()).hasSize(1_023));
+    }
+
     private Checked check(NodeId through) {
         Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
         return cluster.get(cluster.node(through).check(() -> values, false, 5_000));

@@ -23,7 +23,9 @@ class ApplicationListsTest {
 
     @ParameterizedTest
     @ValueSource(strings = { "%orders.a", "%orders.a.b[0]", "%billing.payments.fee", "%billing.Payments.\"fee\"",
-            "%billing.payments", "%billing.hosts", "%billing.hosts[0]", "%{prod,orders}.a", "%prod.%orders.a" })
+            "%billing.payments", "%billing.hosts", "%billing.hosts[0]", "%{prod,orders}.a", "%prod.%orders.a",
+            "%at-20261224T180000Z-remove--orders.a", "%until+600000ms--orders.a", "%at+20261224T180000Z+remove--orders.a",
+            "%proposal-0123456789abcdef-trial-20s--orders.a" })
     void theseAreCovered(String name) {
         String list = "%orders.*,%billing.payments.*,%billing.hosts[1]";
 
@@ -34,7 +36,8 @@ class ApplicationListsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "a", "orders.a", "payments.fee", "%prod.payments.fee", "%orders-eu.a", "%order.a", "%billing.a" })
+    @ValueSource(strings = { "a", "orders.a", "payments.fee", "%prod.payments.fee", "%orders-eu.a", "%order.a", "%billing.a",
+            "%eu--orders.a", "%at-home--orders.a", "%at-20261224T180000Z--eu--orders.a", "%until+600000ms--eu--orders.a" })
     void theseAreNot(String name) {
         assertThat(rules("names.application-approval", "%orders.*,%billing.payments.*").needsApproval(name)).isFalse();
     }

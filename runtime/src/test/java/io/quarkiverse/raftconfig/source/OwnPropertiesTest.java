@@ -92,6 +92,19 @@ class OwnPropertiesTest {
     }
 
     @Test
+    void anOwnPropertyDoesNotActivateTheSameNameInAnotherSource() {
+        putAll("x=shared %orders.x=own");
+        Application orders = start(true, "prod", Map.of(), Map.of("%orders.x", "dormant"));
+
+        assertThat(orders.config.getValue("x", String.class)).isEqualTo("own");
+        assertThat(orders.winner("%orders.x").is("%orders.x")).isTrue();
+
+        // but the environment wins with a profile that is active
+        assertThat(start(true, "orders,prod", Map.of(), Map.of("%orders.x", "active")).config.getValue("x", String.class))
+                .isEqualTo("active");
+    }
+
+    @Test
     void anExpressionOfAFileGetsTheOwnValueWhichIsText() {
         putAll("town=Graz %orders.town=${user.home}");
 

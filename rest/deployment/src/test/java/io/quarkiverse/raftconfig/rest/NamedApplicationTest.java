@@ -302,6 +302,19 @@ class NamedApplicationTest {
     }
 
     @Test
+    void aMistypedProfileImportsNothing() {
+        for (String profiles : List.of("prd", "prod,ue")) {
+            send("team", "a=all\n%prod.a=prod\n%eu.a=eu", "&profile=" + profiles).statusCode(400).body("violations.field",
+                    contains("profile"));
+        }
+        assertThat(values(store)).isEmpty();
+
+        // A file without profiles fits each, and the default needs no values in the file.
+        send("team", "a=all\n%orders.b=own", "&profile=staging").statusCode(200);
+        send("team", "a=all\n%dev.a=dev", "").statusCode(200);
+    }
+
+    @Test
     void aValueForAllDoesNotTakeThePlaceOfOneThatIsLeftOut() {
         send("team", "a=1\nurl=local\n%prod.url=${URL}\ntoken=local\n%prod.token=", "&skip=refused").statusCode(200)
                 .body("skipped.name", contains("%orders.url")).body("missingSecrets", contains("%orders.token"));

@@ -195,6 +195,17 @@ class PipelineImportsTest {
     }
 
     @Test
+    void aValueThatAnotherSourceHasOverwrittenAndAPersonHasRestoredIsNoDrift() {
+        fromGit("shop.a=1", "").statusCode(200);
+        send("ci", "shop.a=2", "source=acme/other&drift=overwrite").statusCode(200);
+        byHand("shop.a", "1");
+
+        fromGit("shop.a=3", "").statusCode(200);
+
+        assertThat(values(store)).containsEntry("shop.a", "3");
+    }
+
+    @Test
     void readsOfNamesThatAreTooLongToBeStoredHideNoTypo() {
         IntStream.range(0, 1100).forEach(i -> ConfigProvider.getConfig().getConfigValue(i + "x".repeat(3000)));
 

@@ -2,9 +2,11 @@ package io.quarkiverse.raftconfig.rest;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -25,8 +27,9 @@ import io.quarkiverse.raftconfig.rest.http.Call;
  *
  * @param application null for a file that has the names as they are stored
  * @param profiles whose values an import takes; the last one wins, as in {@code quarkus.profile}
+ * @param namesProfiles whether the request has named these
  */
-record ApplicationFile(@Nullable String application, List<String> profiles) {
+record ApplicationFile(@Nullable String application, List<String> profiles, boolean namesProfiles) {
     private static final List<String> DEFAULT_PROFILES = List.of("prod");
 
     static ApplicationFile ofExport(Call call) {
@@ -34,7 +37,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles) {
         if (application != null && !PropertyName.isApplication(application)) {
             call.checks().addViolation("application", "must be " + PropertyName.APPLICATION_FORM);
         }
-        return new ApplicationFile(application, DEFAULT_PROFILES);
+        return new ApplicationFile(application, DEFAULT_PROFILES, false);
     }
 
     static ApplicationFile ofImport(Call call) {
@@ -49,7 +52,21 @@ record ApplicationFile(@Nullable String application, List<String> profiles) {
         } else if (given.length() > PropertyName.BYTES_MAX || !profiles.stream().allMatch(PropertyName::isProfile)) {
             call.checks().addViolation("profile", "must be names of profiles, separated by commas, such as prod,eu");
         }
-        return new ApplicationFile(file.application, profiles);
+        return new ApplicationFile(file.application, profiles, true);
+    }
+
+    /**
+     * A profile of the request that may be mistyped, because the file has only others; null if there is none. The values
+     * without a profile would replace those of the profile that was meant.
+     *
+     * @param names of the file
+     */
+    @Nullable
+    String missingProfile(Set<String> names) {
+        Set<String> inFile = names.stream().flatMap(it -> Stream.ofNullable(Name.of(it).profile()))
+                .filter(it -> !it.equals(application)).collect(Collectors.toSet());
+        return !namesProfiles || inFile.isEmpty() ? null
+                : profiles.stream().filter(it -> !inFile.contains(it) && !it.equals(application)).findFirst().orElse(null);
     }
 
     /** @param name or a prefix, as the file has it */

@@ -151,6 +151,11 @@ final class PropertyFiles {
     private SortedMap<String, @Nullable String> read(FileFormat format, String text, ImportOptions options) {
         OtherContent.rejectText(text, format);
         FileValues file = format.read(text, client.rules().limits().importBytes());
+        String missing = options.application().missingProfile(file.byName().keySet());
+        if (missing != null) {
+            throw Problem.invalid("profile", "has " + missing + ", but the file has only other profiles. Check its spelling. "
+                    + "To import the values without a profile, give one property of the file this profile");
+        }
         SortedMap<String, @Nullable String> inFile = new TreeMap<>(file.byName());
         inFile.keySet().removeIf(it -> options.ignores(it, names));
         SortedMap<String, @Nullable String> values = options.application().stored(inFile, names::isSecret);

@@ -27,6 +27,11 @@ public interface Application {
     /** Which of the new values in {@code values} it can't use. Called on a loop, so it must not block. */
     CompletionStage<List<Violation>> problems(Transaction values);
 
+    /** Whether it reads the properties of {@code profile}. */
+    default boolean hasProfile(String profile) {
+        return false;
+    }
+
     /** Whether it declares one of the properties with these {@code names}. Must not block. */
     default boolean declares(List<String> names) {
         return true;

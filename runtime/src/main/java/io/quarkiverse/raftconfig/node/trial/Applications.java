@@ -55,8 +55,11 @@ public final class Applications {
     private static final int PROBLEMS_MAX = 20;
     private static final int REASON_LENGTH_MAX = 500;
     private static final long ANNOUNCE_MILLIS = 5_000;
+    /** Stands for the builds of a member until it announces them. An announcement always has the member's own build. */
+    private static final Set<Build> NOT_ANNOUNCED = Set.of(Build.UNKNOWN);
 
     private final OtherMembers others;
+    private final OtherMembers checkers;
     private final Supplier<Followers> followers;
     private final Loop loop;
     private volatile @Nullable Application own;
@@ -65,8 +68,10 @@ public final class Applications {
     private final Map<Build, Long> silentUntilMillis = new ConcurrentHashMap<>();
     private final RejectionLimits rejections = new RejectionLimits();
 
-    public Applications(OtherMembers others, Supplier<Followers> followers, Loop loop) {
+    /** @param checkers the same members, with a limit of their own: one write may ask them about a thousand builds */
+    public Applications(OtherMembers others, OtherMembers checkers, Supplier<Followers> followers, Loop loop) {
         this.others = others;
+        this.checkers = checkers;
         this.followers = followers;
         this.loop = loop;
     }
@@ -79,13 +84,13 @@ public final class Applications {
     /** @param connected the other members */
     public void connected(Set<NodeId> connected) {
         ofMembers.keySet().retainAll(connected);
-        connected.forEach(member -> ofMembers.putIfAbsent(member, Set.of(Build.UNKNOWN)));
+        connected.forEach(member -> ofMembers.putIfAbsent(member, NOT_ANNOUNCED));
         announce();
     }
 
     public void announced(NodeId member, List<Build> builds) {
         Set<Build> before = ofMembers.put(member, Set.copyOf(builds));
-        if (before == null || before.contains(Build.UNKNOWN)) {
+        if (before == null || before.equals(NOT_ANNOUNCED)) {
             // It may have missed what this member has announced.
             announce(member::equals);
         }
@@ -137,11 +142,13 @@ public final class Applications {
                 .thenApply(done -> checked(replies, namesByProfile, isForFollower, isDryRun));
     }
 
-    private static Map<String, Set<String>> namesByProfile(Transaction values) {
+    /** Without the profiles that are active here, such as {@code prod}: their names are shared, and belong to nobody. */
+    private Map<String, Set<String>> namesByProfile(Transaction values) {
+        Application here = own;
         Map<String, Set<String>> names = new HashMap<>();
         Stream.concat(values.changes().stream(), values.otherwise().stream()).forEach(change -> {
             String profile = Name.of(change.name()).profile();
-            if (profile != null) {
+            if (profile != null && (here == null || !here.hasProfile(profile) || here.build().application().equals(profile))) {
                 names.computeIfAbsent(profile, it -> new HashSet<>()).add(change.name());
             }
         });
@@ -177,7 +184,7 @@ public final class Applications {
                 : ofMembers.entrySet().stream().filter(it -> it.getValue().contains(build)).map(Map.Entry::getKey).findFirst()
                         .orElse(null);
         CompletionStage<Reply> reply = member == null ? answer(question, timeoutMillis)
-                : others.ask(member::equals, question, timeoutMillis)
+                : checkers.ask(member::equals, question, timeoutMillis)
                         .thenApply(replies -> replies.isEmpty() ? Application.NOT_CHECKED : replies.get(0));
         long askedMillis = loop.nowMillis();
         return orNotChecked(reply, timeoutMillis).thenApply(answer -> {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.core.Bytes;
+import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
@@ -27,8 +30,12 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
 /** Which builds a member asks about a write, and which of their rejections count. */
 class ApplicationsTest implements Followers {
     private final VirtualTime time = new VirtualTime();
-    private final Applications applications = new Applications(
-            (members, message, timeoutMillis) -> CompletableFuture.completedFuture(List.of()), () -> this, new SimLoop(time));
+    private final List<Bytes> sent = new ArrayList<>();
+    private final OtherMembers others = (members, message, timeoutMillis) -> {
+        sent.add(message);
+        return CompletableFuture.completedFuture(List.of());
+    };
+    private final Applications applications = new Applications(others, others, () -> this, new SimLoop(time));
     /** The builds that follow, and the names that each one rejects, whatever it is asked. */
     private final SortedMap<Build, List<String>> rejected = new TreeMap<>();
     private final List<Build> asked = new ArrayList<>();
@@ -118,6 +125,54 @@ class ApplicationsTest implements Followers {
 
         // but a small write reaches all
         assertThat(check("limit")).isEqualTo(Checked.BY_NOBODY);
+    }
+
+    @Test
+    void onlyTheFirstAnnouncementOfAMemberIsAnswered() {
+        NodeId member = new NodeId("n2");
+        applications.runs(new Shop());
+        applications.connected(Set.of(member));
+        sent.clear();
+
+        for (int i = 0; i < 3; i++) {
+            applications.announced(member, List.of(new Build("shop", "1"), Build.UNKNOWN));
+        }
+
+        assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void nobodyOwnsTheNamesOfAnActiveProfile() {
+        // given an application with the name of the member's profile
+        applications.runs(new Shop());
+        rejects("staging", "%staging.limit");
+
+        // then its rejections are limited
+        assertRejected(10, "%staging.limit");
+        assertThat(check("%staging.limit")).isEqualTo(new Checked(List.of(), List.of("staging")));
+
+        // but another build of the member's application owns its names
+        rejected.clear();
+        rejected.put(new Build("shop", "2"), List.of("%shop.limit"));
+        assertRejected(20, "%shop.limit");
+    }
+
+    /** The application on the member, with the profile {@code staging}. */
+    private static final class Shop implements Application {
+        @Override
+        public Build build() {
+            return new Build("shop", "1");
+        }
+
+        @Override
+        public CompletionStage<List<Violation>> problems(Transaction values) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+
+        @Override
+        public boolean hasProfile(String profile) {
+            return List.of("shop", "staging").contains(profile);
+        }
     }
 
     private void rejects(String application, String... names) {

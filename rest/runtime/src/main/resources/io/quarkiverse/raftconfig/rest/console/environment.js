@@ -7,17 +7,26 @@ import { t } from './texts.js';
  * @property {string | null} clusterId
  */
 
+/**
+ * Without the name of the application, which is the profile of its own properties.
+ *
+ * @param {Environment['application']} application
+ */
+function otherProfiles({ name, profiles }) {
+    return profiles.filter((it) => it !== name).join(', ');
+}
+
 /** @param {Environment} environment */
-export function badge({ application: { name, profiles }, clusterId }) {
+export function badge({ application, clusterId }) {
     return html`<p class="environment" translate="no">
-        <b>${profiles.join(', ')}</b> ${name}
+        <b>${otherProfiles(application)}</b> ${application.name}
         ${clusterId ? html`<span title=${clusterId}>${t('clusterIs', { id: clusterId.slice(0, 8) })}</span>` : ''}
     </p>`;
 }
 
 /** @param {Environment} environment */
-export function tabTitle({ application: { name, profiles } }) {
-    return `${profiles.join(', ')} · ${name} – ${t('title')}`;
+export function tabTitle({ application }) {
+    return `${otherProfiles(application)} · ${application.name} – ${t('title')}`;
 }
 
 /**

@@ -188,7 +188,7 @@ export class Files extends Part {
         const { application, clusterId } = this.app.session.environment ?? {};
         const day = new Date(now()).toLocaleDateString('sv');
         const parts = [application?.name, ...(application?.profiles ?? []), clusterId?.slice(0, 8), day];
-        return `${parts.filter(Boolean).join('-')}.${ending}`;
+        return `${[...new Set(parts)].filter(Boolean).join('-')}.${ending}`;
     }
 
     render() {
