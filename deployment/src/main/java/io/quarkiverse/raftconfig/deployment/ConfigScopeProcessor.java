@@ -113,8 +113,8 @@ public final class ConfigScopeProcessor {
     @Record(ExecutionTime.STATIC_INIT)
     @Consume(BeanContainerBuildItem.class)
     void beansThatListNames(RaftConfigRecorder recorder, ValidationPhaseBuildItem phase, CombinedIndexBuildItem index) {
-        NameListings listings = new NameListings(index.getIndex());
-        Set<String> beans = phase.getContext().beans().withScope(SCOPE).stream().filter(listings::areMadeBy)
+        ConfigCalls calls = new ConfigCalls(index.getIndex());
+        Set<String> beans = phase.getContext().beans().withScope(SCOPE).stream().filter(calls::listsNames)
                 .map(BeanInfo::getIdentifier).collect(Collectors.toCollection(TreeSet::new));
         if (!beans.isEmpty()) {
             recorder.beansListNames(beans);

@@ -93,14 +93,9 @@ public final class SchemaProcessor {
         boolean live = isAskedFor || !following.isEmpty();
         boolean isAlsoKept = live && (following.size() < injecting.size()
                 || following.stream().anyMatch(it -> points.isUnwatched(it) || (points.isAskedFor(it) && points.isAlsoKept(it)))
-                || isLookedUp(type, index));
+                || new ConfigCalls(index).looksUp(type));
         return MappedDeclarations.ofMapping(type, prefix, live, constraints).stream()
                 .map(it -> isAlsoKept ? it.with(Trait.ALSO_KEPT) : it)
                 .map(it -> live && !isAskedFor ? it.with(Trait.MADE_LIVE) : it).toList();
-    }
-
-    /** Whether a class that refers to {@code mapping} calls {@code getConfigMapping}, which returns the instance of the start. */
-    private static boolean isLookedUp(Class<?> mapping, IndexView index) {
-        return index.getKnownUsers(mapping).stream().anyMatch(user -> NameListings.calls(user, "getConfigMapping"));
     }
 }

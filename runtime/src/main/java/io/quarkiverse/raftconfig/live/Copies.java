@@ -184,7 +184,7 @@ final class Copies {
     /** The scope is not asked for a method, but the proxy that asks it is on the stack. */
     private static String prefixOfCalledMethod(Map<String, String> prefixes) {
         return stack().walk(frames -> frames.dropWhile(it -> !isOfProxy(it)).takeWhile(Copies::isOfProxy)
-                        .flatMap(it -> Stream.ofNullable(prefixes.get(it.getMethodName()))).findFirst().orElse(""));
+                .flatMap(it -> Stream.ofNullable(prefixes.get(it.getMethodName()))).findFirst().orElse(""));
     }
 
     /** A proxy runs the constructor of its bean, and never uses the result. That of a REST client creates its filters. */

@@ -143,11 +143,11 @@ public final class PropertyUses {
         return mayBeOwn && (isHeld ? parts.asksFor(read) : parts.follows(read));
     }
 
-    /** When {@code place} sees a new value. May block. */
+    /** When {@code place} sees a new value. For a held name that is a restart, even if the place asks for it. May block. */
     public Effect effect(Declaration place) {
         readers();
         if (place.live()) {
-            return !asks(place) && keepers.hold(place.name()) ? Effect.RESTART : Effect.LIVE;
+            return keepers.hold(place.name()) ? Effect.RESTART : Effect.LIVE;
         }
         return place.has(Trait.LIFETIME_UNKNOWN) && isReadByCreation(place.name(), List.of(place), keepers.hold(place.name()))
                 ? Effect.LIVE

@@ -280,6 +280,7 @@ class HeldNamesTest {
         JsonPath schema = get(API + "schema").jsonPath();
         assertThat(schema.getList("declarations.findAll { it.name in ['scanner.enabled', 'tried.held'] }.effect"))
                 .containsExactly("restart", "restart", "restart");
+        assertThat(schema.getString("declarations.find { it.name == 'search.depth' }.effect")).isEqualTo("restart");
         assertThat(schema.getString("declarations.find { it.name == 'scanner.label' }.effect")).isEqualTo("live");
     }
 
@@ -559,7 +560,11 @@ class HeldNamesTest {
 
     static final class Lookup {
         static String key(SmallRyeConfig config) {
-            return config.getConfigMapping(LookedUp.class).key();
+            return mapping(config, LookedUp.class).key();
+        }
+
+        static <T> T mapping(SmallRyeConfig config, Class<T> type) {
+            return config.getConfigMapping(type);
         }
     }
 

@@ -22,6 +22,7 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.BuiltinScope;
@@ -29,47 +30,58 @@ import io.quarkus.arc.processor.DotNames;
 import io.quarkus.deployment.util.IoUtil;
 
 /**
- * Finds out whether the creation of a bean lists the names of the configuration. SmallRye Config answers that from a cache, so
- * no config source or interceptor sees it at run time. This follows the calls of the creation through the application's
- * classes.
+ * Finds calls of the configuration that SmallRye Config answers from a cache, so that no config source or interceptor sees them
+ * at run time. This follows the calls through the application's classes.
  */
-final class NameListings {
+final class ConfigCalls {
     private static final Set<String> CONFIGS = Set.of("org/eclipse/microprofile/config/Config", "io/smallrye/config/Config",
             "io/smallrye/config/SmallRyeConfig");
     private static final Set<String> LISTINGS = Set.of("getPropertyNames", "getMapKeys", "getMapIndexedKeys",
             "getIndexedProperties", "getIndexedPropertiesIndexes");
 
     private final IndexView index;
-    /** By the internal name of a class, what each of its methods calls. */
+    /** By the internal name of a class, what each of its methods calls. A class literal counts as a call. */
     private final Map<String, Map<Method, List<Method>>> calls = new HashMap<>();
 
     private record Method(String owner, String name, String descriptor) {
         static Method of(MethodInfo method) {
             return new Method(method.declaringClass().name().toString('/'), method.name(), method.descriptor());
         }
+
+        static Method ofLiteral(Type type) {
+            return new Method(type.getInternalName(), "class", "");
+        }
     }
 
-    NameListings(IndexView index) {
+    ConfigCalls(IndexView index) {
         this.index = index;
     }
 
-    boolean areMadeBy(BeanInfo bean) {
-        Deque<Method> open = new ArrayDeque<>(creation(bean, new HashSet<>()).map(Method::of).toList());
+    /** Whether the creation of {@code bean} lists the names of the configuration. */
+    boolean listsNames(BeanInfo bean) {
+        return reaches(creation(bean, new HashSet<>()).map(Method::of), LISTINGS);
+    }
+
+    /** Whether a method has the class literal of {@code mapping}, and gets the instance of the start from the configuration. */
+    boolean looksUp(Class<?> mapping) {
+        Method literal = Method.ofLiteral(Type.getType(mapping));
+        return reaches(index.getKnownUsers(mapping).stream()
+                .flatMap(user -> calls.computeIfAbsent(user.name().toString('/'), ConfigCalls::read).entrySet().stream())
+                .filter(it -> it.getValue().contains(literal)).map(Map.Entry::getKey), Set.of("getConfigMapping"));
+    }
+
+    /** @param names of methods of the configuration */
+    private boolean reaches(Stream<Method> callers, Set<String> names) {
+        Deque<Method> open = new ArrayDeque<>(callers.toList());
         Set<Method> seen = new HashSet<>(open);
         while (!open.isEmpty()) {
             Method method = open.pop();
-            if (CONFIGS.contains(method.owner) && LISTINGS.contains(method.name)) {
+            if (CONFIGS.contains(method.owner) && names.contains(method.name)) {
                 return true;
             }
             calledBy(method).filter(seen::add).forEach(open::add);
         }
         return false;
-    }
-
-    /** Whether any code of {@code type} calls a method of the configuration with that name. */
-    static boolean calls(ClassInfo type, String method) {
-        return read(type.name().toString('/')).values().stream().flatMap(List::stream)
-                .anyMatch(it -> CONFIGS.contains(it.owner) && it.name.equals(method));
     }
 
     /** The methods that ArC calls to create the bean, and its {@code @Dependent} beans. */
@@ -96,7 +108,7 @@ final class NameListings {
         if (type == null || BeanClasses.isLibrary(type)) {
             return Stream.empty();
         }
-        List<Method> called = calls.computeIfAbsent(method.owner, NameListings::read).get(method);
+        List<Method> called = calls.computeIfAbsent(method.owner, ConfigCalls::read).get(method);
         Stream<DotName> owners = called == null
                 ? Stream.concat(Stream.ofNullable(type.superName()), type.interfaceNames().stream())
                 : !called.isEmpty() || method.name.equals("<init>") ? Stream.empty()
@@ -138,6 +150,13 @@ final class NameListings {
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
             called.add(new Method(owner, name, descriptor));
+        }
+
+        @Override
+        public void visitLdcInsn(Object constant) {
+            if (constant instanceof Type type && type.getSort() == Type.OBJECT) {
+                called.add(Method.ofLiteral(type));
+            }
         }
 
         @Override
