@@ -30,6 +30,7 @@ import io.quarkiverse.raftconfig.rest.http.Call;
  * @param namesProfiles whether the request has named these
  */
 record ApplicationFile(@Nullable String application, List<String> profiles, boolean namesProfiles) {
+
     private static final List<String> DEFAULT_PROFILES = List.of("prod");
 
     static ApplicationFile ofExport(Call call) {
