@@ -297,6 +297,7 @@ class UnchangedBeansTest {
     public static class Checkout {
         @ConfigProperty(name = "owned", defaultValue = "old")
         String word;
+        @Inject
         @All
         List<Step> steps;
 
@@ -459,6 +460,7 @@ class UnchangedBeansTest {
         Delivery delivery;
         @Inject
         Instance<Counter> counters;
+        @Inject
         @All
         List<Suffix> suffixes;
 

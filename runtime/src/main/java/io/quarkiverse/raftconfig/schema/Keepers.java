@@ -107,9 +107,16 @@ public final class Keepers {
         List<Keeper> found = new ArrayList<>();
         if (LogLevel.category(name) == null) {
             addKeepers(name, found);
-            readers.of(name).forEach(reader -> addKeepers(reader, found));
+            readers.of(name).stream().filter(reader -> !isOtherNameOfLiveSetting(reader, name))
+                    .forEach(reader -> addKeepers(reader, found));
         }
         return found;
+    }
+
+    /** Quarkus asks for a setting by names that can't be stored, and that only a client that exists has read again. */
+    private boolean isOtherNameOfLiveSetting(String reader, String name) {
+        return schema.declarationsOf(reader).isEmpty() && readers.inputs(reader).referenced().isEmpty()
+                && schema.declarationsOf(name).stream().anyMatch(it -> it.live() && it.has(Trait.SETTING));
     }
 
     private void addKeepers(String reader, List<Keeper> found) {
