@@ -526,7 +526,7 @@ class HeldNamesTest {
     @Singleton
     static class Broken {
         @Inject
-        void initialize(Scanner scanner) {
+        void initialize() {
             throw new IllegalStateException("broken");
         }
     }
@@ -596,7 +596,7 @@ class HeldNamesTest {
 
     @ApplicationScoped
     static class ModeReader {
-        private String mode;
+        private String mode = "";
 
         @PostConstruct
         void read() {
@@ -622,7 +622,7 @@ class HeldNamesTest {
     static class Banner {
         @Inject
         Motto motto;
-        private String text;
+        private String text = "";
 
         @PostConstruct
         void copy() {
