@@ -55,7 +55,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
-import io.quarkiverse.raftconfig.schema.Effect;
+import io.quarkiverse.raftconfig.usage.Effect;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.StalePlace;

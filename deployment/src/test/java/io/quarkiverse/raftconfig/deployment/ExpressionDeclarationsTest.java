@@ -13,7 +13,7 @@ import org.jboss.jandex.Index;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.schema.Declaration;
-import io.quarkiverse.raftconfig.schema.Effect;
+import io.quarkiverse.raftconfig.usage.Effect;
 import io.quarkus.scheduler.Scheduled;
 import io.smallrye.config.PropertiesConfigSource;
 

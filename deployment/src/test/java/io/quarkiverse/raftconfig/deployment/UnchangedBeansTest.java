@@ -47,7 +47,7 @@ import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.live.LiveUpdates;
-import io.quarkiverse.raftconfig.schema.Effect;
+import io.quarkiverse.raftconfig.usage.Effect;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.source.StalePlace;

@@ -65,7 +65,8 @@ class ArchitectureTest {
         arrows.put(".codec", List.of(ours("core"), "javax.crypto.."));
         arrows.put(".state", List.of(ROOT, ours("name"), "org.pcollections.."));
         arrows.put(".name", List.of());
-        arrows.put(".follow", List.of(ours("name"), ours("core"), ours("codec"), ours("state")));
+        arrows.put(".usage", List.of());
+        arrows.put(".follow", List.of(ROOT, ours("name"), ours("core"), ours("codec"), ours("state"), ours("usage")));
         arrows.put(".trial", List.of(ours("core"), ours("follow")));
         arrows.put(".ports", List.of(ours("core"), ours("state"), ROOT));
         List<String> node = List.of(ours("core"), ours("ports"), ours("state"), ROOT, "org.jboss.logging..");
@@ -73,7 +74,7 @@ class ArchitectureTest {
         arrows.put(".node.snapshot", and(node, "node.host"));
         arrows.put(".node.membership", and(node, "node.host"));
         arrows.put(".node.request", and(node, "node.host", "node.membership"));
-        arrows.put(".node.trial", and(node, "name", "follow", "trial"));
+        arrows.put(".node.trial", and(node, "name", "follow", "trial", "usage"));
         arrows.put(".node.feed", and(node, "node", "node.host", "node.trial", "follow", "codec"));
         arrows.put(".node",
                 and(node, "node.host", "node.snapshot", "node.membership", "node.request", "node.trial", "follow", "trial"));
@@ -89,15 +90,16 @@ class ArchitectureTest {
                         "javax.net.ssl..", "javax.crypto..", "org.jboss.logging.."));
         arrows.put(".secrets",
                 List.of(ROOT, ours("name"), ours("codec"), ours("state"), "javax.crypto..", "org.jboss.logging.."));
-        arrows.put(".node.call", and(node, "node", "node.trial"));
+        arrows.put(".node.call", and(node, "node", "node.trial", "follow"));
         arrows.put(".write",
-                with(and(node, "name", "node", "node.call", "node.feed", "node.trial", "secrets", "follow", "trial"), MUTINY));
+                with(and(node, "name", "node", "node.call", "node.feed", "node.trial", "secrets", "follow", "trial", "usage"),
+                        MUTINY));
         arrows.put(".client", with(and(node, "node", "node.call", "secrets", "write", "source"), MUTINY));
         arrows.put(".source",
                 List.of(ROOT, ours("name"), ours("state"), ours("ports"), ours("generation"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, "jakarta.annotation.."));
         arrows.put(".schema",
-                List.of(ROOT, ours("name"), ours("source"), ours("state"), ours("generation"), SMALLRYE_CONFIG,
+                List.of(ROOT, ours("name"), ours("source"), ours("state"), ours("usage"), ours("generation"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, VALIDATION,
                         "io.smallrye.common.net..", "org.pcollections..", "io.smallrye.common.expression..",
                         "io.quarkus.arc.impl..", "io.quarkus.runtime"));
@@ -134,7 +136,8 @@ class ArchitectureTest {
                 and(http, "rest.http", "rest.access", "node", "node.trial", "ports", "follow", "source", "schema", "secrets"));
         arrows.put(".rest",
                 with(and(http, "rest.http", "rest.access", "rest.files", "rest.stream", "rest.spring", "rest.cluster",
-                        "rest.generation", "node", "node.trial", "ports", "follow", "trial", "source", "schema", "secrets"),
+                        "rest.generation", "node", "node.trial", "ports", "follow", "trial", "source", "schema", "usage",
+                        "secrets"),
                         MICROPROFILE_CONFIG, "jakarta.inject..", "jakarta.annotation.."));
         arrows.put(".health",
                 List.of(ours("node"), ours("ports"), ours("core"), ours("trial"), ours("settings"),
@@ -151,7 +154,7 @@ class ArchitectureTest {
                         "io.micrometer..", "io.opentelemetry..", "org.jboss.logging.."),
                         "settings", "name", "core", "state", "follow", "trial", "ports", "node", "node.feed", "node.trial",
                         "store", "wire", "wire.tls", "secrets", "client", "write", "node.call", "source", "schema", "live",
-                        "health", "tool"));
+                        "usage", "health", "tool"));
         return arrows;
     }
 

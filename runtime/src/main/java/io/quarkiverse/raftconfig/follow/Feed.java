@@ -35,6 +35,7 @@ final class Feed {
     Below reported;
     List<Build> announced = List.of(Build.UNKNOWN);
     Outdated outdated = Outdated.NONE;
+    Frame.Census counted = Frame.Census.EMPTY;
     long heardAtMillis;
     private @Nullable Long referredAtMillis;
 
@@ -126,6 +127,13 @@ final class Feed {
     /** Of the applications on the follower and below it. */
     List<Build> builds() {
         return isRefused() ? List.of() : announced;
+    }
+
+    /** A follower of an earlier version reports only how many there are. */
+    Frame.Census census() {
+        Below all = below();
+        return all.followers() == 0 || !counted.builds().isEmpty() ? counted
+                : Frame.Census.of(Build.UNKNOWN, Instances.of(all.followers(), all.lowestRevision()));
     }
 
     /** Until the follower has reported, it counts as one without a state. */

@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.follow;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,9 +70,11 @@ public final class Following {
     /** What the source knows of the builds on this node and below it. */
     private SortedSet<Build> announced = Collections.emptySortedSet();
     private long announcedAtMillis;
-    private Outdated ownOutdated = Outdated.NONE;
+    private Instances ownCondition = Instances.of(1, 0);
     /** What the source knows of old values on this node and below it. */
     private Outdated reportedOutdated = Outdated.NONE;
+    private Frame.Census counted = Frame.Census.EMPTY;
+    private long countedAtMillis;
 
     private final List<FollowEffects.Close> close = new ArrayList<>();
     private final List<FollowEffects.Dial> dial = new ArrayList<>();
@@ -105,9 +106,9 @@ public final class Following {
         own = build;
     }
 
-    /** The application on this node uses older values of these properties until it restarts. The next report says so. */
-    public void usesOldValuesOf(Collection<String> names) {
-        ownOutdated = Outdated.of(names);
+    /** Sets what the next reports say about the application on this node. */
+    public void reportCondition(Instances condition) {
+        ownCondition = condition;
     }
 
     /** There is a trial: this node stays with its source for now, because it would seem to be lost. */
@@ -242,6 +243,7 @@ public final class Following {
         reportedAtMillis = now - Timing.ALIVE_MILLIS;
         announced = Collections.emptySortedSet();
         reportedOutdated = Outdated.NONE;
+        counted = Frame.Census.EMPTY;
         onAlive(now, its, alive);
         sendUp(its, requests.toSend(now, true));
     }
@@ -397,10 +399,24 @@ public final class Following {
             reported = below;
             reportedAtMillis = now;
             sendUp(its, List.of(new Frame.Report(below)));
-            Outdated outdated = serving.outdated().and(ownOutdated);
+            Outdated outdated = serving.outdated().and(ownCondition.outdated());
             if (!outdated.equals(reportedOutdated)) {
                 reportedOutdated = outdated;
                 sendUp(its, List.of(new Frame.Pending(outdated)));
+            }
+            count(now, its, revision);
+        }
+    }
+
+    private void count(long now, Source to, long revision) {
+        boolean isDue = counted.builds().isEmpty() ? !own.equals(Build.UNKNOWN) : now - countedAtMillis >= Timing.ALIVE_MILLIS;
+        if (isDue) {
+            countedAtMillis = now;
+            Frame.Census census = Frame.Census
+                    .sum(Stream.of(Frame.Census.of(own, ownCondition.single(revision)), serving.census()));
+            if (!census.equals(counted)) {
+                counted = census;
+                sendUp(to, List.of(census));
             }
         }
     }

@@ -1,6 +1,11 @@
 package io.quarkiverse.raftconfig.follow;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +52,29 @@ public sealed interface Frame {
      * version ignore it.
      */
     record Pending(Outdated outdated) implements Frame {
+    }
+
+    /**
+     * From a follower, at most once a second after changes: the instances on it and below it. Between members, an empty one
+     * asks for that of the other member. Nodes of an earlier version ignore it.
+     *
+     * @param builds has {@link Build#UNKNOWN} for the instances that don't report
+     */
+    record Census(SortedMap<Build, Instances> builds) implements Frame {
+        public static final Census EMPTY = new Census(Collections.emptySortedMap());
+
+        public static Census of(Build build, Instances instances) {
+            return new Census(new TreeMap<>(Map.of(build, instances)));
+        }
+
+        /** Builds beyond {@link Build#ANNOUNCED_MAX} count as unknown. */
+        public static Census sum(Stream<Census> parts) {
+            SortedMap<Build, Instances> all = new TreeMap<>();
+            parts.forEach(part -> part.builds.forEach((build, instances) -> all.merge(
+                    all.size() < Build.ANNOUNCED_MAX || all.containsKey(build) ? build : Build.UNKNOWN, instances,
+                    Instances::and)));
+            return new Census(Collections.unmodifiableSortedMap(all));
+        }
     }
 
     /**

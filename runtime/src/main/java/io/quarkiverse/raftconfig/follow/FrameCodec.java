@@ -3,9 +3,7 @@ package io.quarkiverse.raftconfig.follow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +17,14 @@ import io.quarkiverse.raftconfig.follow.Frame.Step;
 import io.quarkiverse.raftconfig.follow.Tally.Use;
 import io.quarkiverse.raftconfig.follow.Tally.Voice;
 import io.quarkiverse.raftconfig.follow.Tally.Vote;
+import io.quarkiverse.raftconfig.usage.Verdict;
 
 /** The bytes of a {@link Frame}. A type of a later version is read as null. */
 public final class FrameCodec {
     /** The version of frames with appended fields. Without a value for them, version 1 is written. */
     private static final int EXTENDED = 2;
+    /** The version of an answer to a write that has the verdicts too. */
+    private static final int WITH_VERDICTS = 3;
     /** A node of an earlier version announces so many builds besides its own, and leaves out the others without a sign. */
     private static final int FORMER_BUILDS_MAX = 31;
     private static final long TIMEOUT_MILLIS_MAX = 86_400_000;
@@ -50,21 +51,27 @@ public final class FrameCodec {
                 }
             }, (in, version) -> new Question.Read(version < EXTENDED ? null : in.bytes()))
             .add(3, Question.Await.class, (out, it) -> out.i64(it.revision()), in -> new Question.Await(in.natural()))
-            .add(4, Question.Check.class, (out, it) -> out.field(it.build(), FrameCodec::write).bytes(it.values()),
-                    in -> new Question.Check(build(in), in.bytes()));
+            .add(4, Question.Check.class, (out, it) -> {
+                out.field(it.build(), ApplicationCodec::write).bytes(it.values());
+                if (it.inquiry() != null) {
+                    ApplicationCodec.write(out, it.inquiry());
+                }
+            }, (in, version) -> new Question.Check(ApplicationCodec.build(in), in.bytes(),
+                    version < EXTENDED ? null : ApplicationCodec.inquiry(in)));
 
     private static final Variants<Reply, Integer> REPLIES = new Variants<Reply, Integer>()
-            .add(1, Reply.Written.class, (out, it) -> out.field(it.place(), FrameCodec::write).bytes(it.outcome()),
-                    (in, version) -> new Reply.Written(place(in), in.bytes(), unchecked(version, in)))
-            .add(2, Reply.ReadAt.class, (out, it) -> write(out, it.place()),
-                    (in, version) -> new Reply.ReadAt(place(in), unchecked(version, in)))
+            .add(1, Reply.Written.class,
+                    (out, it) -> out.field(it.place(), FrameCodec::write).bytes(it.outcome()).field(it.verdicts(),
+                            FrameCodec::write),
+                    (in, version) -> new Reply.Written(place(in), in.bytes(), verdicts(in, version)))
+            .add(2, Reply.ReadAt.class,
+                    (out, it) -> out.field(it.place(), FrameCodec::write).field(it.verdicts(), FrameCodec::write),
+                    (in, version) -> new Reply.ReadAt(place(in), verdicts(in, version)))
             .add(3, Reply.Awaited.class, (out, it) -> out.i64(it.followers()).i64(it.behind()).i64(it.lost()),
                     in -> new Reply.Awaited(in.natural(), in.natural(), in.natural()))
             .add(4, Reply.Failed.class, (out, it) -> out.u8(KINDS.indexOf(it.kind()) + 1).string(it.reason()),
                     in -> new Reply.Failed(kind(in.u8()), in.string()))
-            .add(5, Reply.Checked.class,
-                    (out, it) -> out.all(it.problems(), (to, problem) -> to.string(problem.name()).string(problem.reason())),
-                    in -> new Reply.Checked(in.all(8, its -> new Reply.Problem(its.string(), its.string()))));
+            .add(5, Reply.Checked.class, FrameCodec::write, FrameCodec::checked);
 
     private static final Variants<Frame, Integer> FRAMES = new Variants<Frame, Integer>()
             .add(1, Frame.Follow.class, (out, it) -> out.i64(it.follower()).optional(it.address(), ByteWriter::string),
@@ -88,34 +95,31 @@ public final class FrameCodec {
                     in -> new Frame.Refer(in.all(4, ByteReader::string)))
             .add(7, Frame.Part.class, (out, it) -> out.flag(it.last()).bytes(it.bytes()),
                     in -> new Frame.Part(in.flag(), in.bytes()))
-            .add(8, Frame.Answer.class, (out, it) -> {
-                out.i64(it.id()).field(it.reply(), REPLIES::write);
-                if (isExtended(it)) {
-                    out.all(unchecked(it.reply()), ByteWriter::string);
-                }
-            }, (in, version) -> new Frame.Answer(in.i64(), REPLIES.read(in, version)))
-            .add(9, Frame.Builds.class, (out, it) -> out.all(it.builds(), FrameCodec::write),
+            .add(8, Frame.Answer.class, (out, it) -> out.i64(it.id()).field(it.reply(), REPLIES::write),
+                    (in, version) -> new Frame.Answer(in.i64(), REPLIES.read(in, version)))
+            .add(9, Frame.Builds.class, (out, it) -> out.all(it.builds(), ApplicationCodec::write),
                     (in, version) -> new Frame.Builds(builds(in, version)))
             .add(10, Frame.Try.class, (out, it) -> {
                 out.i64(it.trial()).u8(STEPS.indexOf(it.step())).i64(it.revision())
-                        .all(it.leftOut(), ByteWriter::string).all(it.one(), FrameCodec::write)
+                        .all(it.leftOut(), ByteWriter::string).all(it.one(), ApplicationCodec::write)
                         .optional(it.changes(), ByteWriter::bytes);
                 if (it.about() != null) {
                     write(out, it.about());
                 }
             }, (in, version) -> new Frame.Try(in.i64(), constant(STEPS, in), in.natural(), in.all(4, ByteReader::string),
-                    in.all(8, FrameCodec::build), in.optional(ByteReader::bytes), version < EXTENDED ? null : about(in)))
+                    in.all(8, ApplicationCodec::build), in.optional(ByteReader::bytes), version < EXTENDED ? null : about(in)))
             .add(11, Frame.Tried.class, (out, it) -> {
                 out.i64(it.trial()).u8(STEPS.indexOf(it.step())).field(it.tally(), FrameCodec::write);
                 if (isExtended(it)) {
-                    out.all(it.tally().uses().entrySet(), (to, use) -> to.field(use.getKey(), FrameCodec::write)
+                    out.all(it.tally().uses().entrySet(), (to, use) -> to.field(use.getKey(), ApplicationCodec::write)
                             .u8(USES.indexOf(use.getValue())));
                 }
             }, (in, version) -> new Frame.Tried(in.i64(), constant(STEPS, in), tally(in, version)))
-            .add(12, Frame.Pending.class,
-                    (out, it) -> out.i64(it.outdated().instances()).all(it.outdated().byName().entrySet(),
-                            (to, name) -> to.string(name.getKey()).i64(name.getValue())),
-                    in -> new Frame.Pending(outdated(in)));
+            .add(12, Frame.Pending.class, (out, it) -> ApplicationCodec.write(out, it.outdated()),
+                    in -> new Frame.Pending(ApplicationCodec.outdated(in)))
+            .add(13, Frame.Census.class,
+                    (out, it) -> ApplicationCodec.writeMap(out, it.builds(), ApplicationCodec::write, ApplicationCodec::write),
+                    in -> new Frame.Census(ApplicationCodec.map(in, ApplicationCodec::build, ApplicationCodec::instances)));
 
     private FrameCodec() {
     }
@@ -137,7 +141,8 @@ public final class FrameCodec {
     }
 
     static void write(ByteWriter out, Frame frame) {
-        FRAMES.writeMessage(out, isExtended(frame) ? EXTENDED : 1, frame);
+        int version = frame instanceof Frame.Answer answer ? version(answer.reply()) : isExtended(frame) ? EXTENDED : 1;
+        FRAMES.writeMessage(out, version, frame);
     }
 
     /** @throws MalformedException if the bytes are anything else than one frame */
@@ -148,8 +153,8 @@ public final class FrameCodec {
     }
 
     private static boolean isExtended(Frame frame) {
-        if (frame instanceof Frame.Answer answer) {
-            return !unchecked(answer.reply()).isEmpty();
+        if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
+            return check.inquiry() != null;
         } else if (frame instanceof Frame.Try its) {
             return its.about() != null;
         } else if (frame instanceof Frame.Tried tried) {
@@ -161,40 +166,56 @@ public final class FrameCodec {
                 : ask.question() instanceof Question.Read read && read.command() != null);
     }
 
-    private static List<String> unchecked(Reply reply) {
-        return reply instanceof Reply.Written written ? written.unchecked()
-                : reply instanceof Reply.ReadAt read ? read.unchecked() : List.of();
+    private static int version(Reply reply) {
+        if (reply instanceof Reply.Written written) {
+            return version(written.verdicts());
+        } else if (reply instanceof Reply.ReadAt read) {
+            return version(read.verdicts());
+        }
+        return reply instanceof Reply.Checked checked
+                && (!checked.verdict().equals(Verdict.NONE) || checked.description() != null) ? EXTENDED : 1;
     }
 
-    private static List<String> unchecked(int version, ByteReader in) {
-        return version < EXTENDED ? List.of() : in.all(4, ByteReader::string);
+    private static int version(Verdicts verdicts) {
+        return verdicts.byBuild() != null ? WITH_VERDICTS : verdicts.unchecked().isEmpty() ? 1 : EXTENDED;
     }
 
-    private static void write(ByteWriter out, Build build) {
-        out.string(build.application()).string(build.schema());
+    private static void write(ByteWriter out, Verdicts verdicts) {
+        if (version(verdicts) >= EXTENDED) {
+            out.all(verdicts.unchecked(), ByteWriter::string);
+        }
+        if (verdicts.byBuild() != null) {
+            out.all(verdicts.partlyChecked(), ByteWriter::string);
+            ApplicationCodec.writeMap(out, verdicts.byBuild(), ApplicationCodec::write, ApplicationCodec::write);
+        }
     }
 
-    private static Outdated outdated(ByteReader in) {
-        long instances = in.natural();
-        SortedMap<String, Long> byName = new TreeMap<>();
-        in.all(12, its -> Map.entry(its.string(), its.natural())).forEach(it -> byName.put(it.getKey(), it.getValue()));
-        return new Outdated(instances, byName);
+    private static Verdicts verdicts(ByteReader in, int version) {
+        List<String> unchecked = version < EXTENDED ? List.of() : in.all(4, ByteReader::string);
+        return version < WITH_VERDICTS ? new Verdicts(unchecked, List.of(), null)
+                : new Verdicts(unchecked, in.all(4, ByteReader::string),
+                        ApplicationCodec.map(in, ApplicationCodec::build, ApplicationCodec::verdict));
+    }
+
+    private static void write(ByteWriter out, Reply.Checked checked) {
+        out.all(checked.problems(), (to, problem) -> to.string(problem.name()).string(problem.reason()));
+        if (version(checked) >= EXTENDED) {
+            out.field(checked.verdict(), ApplicationCodec::write).optional(checked.description(), ApplicationCodec::write);
+        }
+    }
+
+    private static Reply.Checked checked(ByteReader in, int version) {
+        List<Reply.Problem> problems = in.all(8, from -> new Reply.Problem(from.string(), from.string()));
+        return version < EXTENDED ? new Reply.Checked(problems)
+                : new Reply.Checked(problems, ApplicationCodec.verdict(in), in.optional(ApplicationCodec::description));
     }
 
     private static List<Build> builds(ByteReader in, int version) {
-        List<Build> builds = new ArrayList<>(in.all(8, FrameCodec::build));
+        List<Build> builds = new ArrayList<>(in.all(8, ApplicationCodec::build));
         if (version < EXTENDED && builds.size() >= FORMER_BUILDS_MAX) {
             builds.add(Build.UNKNOWN);
         }
         return builds;
-    }
-
-    private static Build build(ByteReader in) {
-        Build build = new Build(in.string(), in.string());
-        if (Math.max(build.application().length(), build.schema().length()) > Build.TEXT_MAX) {
-            throw new MalformedException("a build with a long name");
-        }
-        return build;
     }
 
     private static void write(ByteWriter out, Place place) {
@@ -207,21 +228,19 @@ public final class FrameCodec {
 
     private static void write(ByteWriter out, Tally tally) {
         out.i64(tally.open()).i64(tally.fine()).i64(tally.objected()).i64(tally.lost()).i64(tally.unable())
-                .i64(tally.unwell()).all(tally.able(), FrameCodec::write).all(tally.voices(), (to, it) -> to
+                .i64(tally.unwell()).all(tally.able(), ApplicationCodec::write).all(tally.voices(), (to, it) -> to
                         .string(it.instance()).string(it.application()).u8(VOTES.indexOf(it.vote())).string(it.text()));
     }
 
     private static Tally tally(ByteReader in, int version) {
         return new Tally(in.natural(), in.natural(), in.natural(), in.natural(), in.natural(), in.natural(),
-                in.all(8, FrameCodec::build),
+                in.all(8, ApplicationCodec::build),
                 in.all(13, its -> new Voice(its.string(), its.string(), constant(VOTES, its), its.string())),
                 version < EXTENDED ? Collections.emptySortedMap() : uses(in));
     }
 
     private static SortedMap<Build, Use> uses(ByteReader in) {
-        SortedMap<Build, Use> uses = new TreeMap<>();
-        in.all(9, its -> Map.entry(build(its), constant(USES, its))).forEach(it -> uses.put(it.getKey(), it.getValue()));
-        return uses;
+        return ApplicationCodec.map(in, ApplicationCodec::build, from -> constant(USES, from));
     }
 
     private static void write(ByteWriter out, Frame.About about) {
@@ -234,7 +253,7 @@ public final class FrameCodec {
                 in.string());
     }
 
-    private static <E> E constant(List<E> all, ByteReader in) {
+    static <E> E constant(List<E> all, ByteReader in) {
         int code = in.u8();
         if (code >= all.size()) {
             throw new MalformedException("no such constant: " + code);

@@ -32,9 +32,10 @@ public sealed interface Question {
      * Could this build use new values? Only asked if it was announced by {@link Frame.Builds}, so earlier versions never get
      * this question.
      *
-     * @param values an encoded {@code state.Transaction} that sets them. Contains no secrets
+     * @param values as {@link Inquiry#values}
+     * @param inquiry null if a node of an earlier version has sent the question or passed it on
      */
-    record Check(Build build, Bytes values) implements Question {
+    record Check(Build build, Bytes values, @Nullable Inquiry inquiry) implements Question {
     }
 
     /** Answered when all followers that are connected now have this revision, or shortly before the timeout. */

@@ -2,7 +2,11 @@ package io.quarkiverse.raftconfig.follow;
 
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.core.Bytes;
+import io.quarkiverse.raftconfig.usage.Description;
+import io.quarkiverse.raftconfig.usage.Verdict;
 
 /** The answer to a {@link Question}. */
 public sealed interface Reply {
@@ -11,29 +15,32 @@ public sealed interface Reply {
      *
      * @param place of a state that shows it
      * @param outcome an encoded {@code state.Outcome}
-     * @param unchecked the applications that could not be asked about the new values
+     * @param verdicts of the applications that the member has asked
      */
-    record Written(Place place, Bytes outcome, List<String> unchecked) implements Reply {
-        public Written {
-            unchecked = List.copyOf(unchecked);
-        }
+    record Written(Place place, Bytes outcome, Verdicts verdicts) implements Reply {
     }
 
     /**
      * A state at {@code place} or later shows all that was written before the question.
      *
-     * @param unchecked as in {@link Written}, for a dry run
+     * @param verdicts as in {@link Written}, for a dry run
      */
-    record ReadAt(Place place, List<String> unchecked) implements Reply {
-        public ReadAt {
-            unchecked = List.copyOf(unchecked);
-        }
+    record ReadAt(Place place, Verdicts verdicts) implements Reply {
     }
 
-    /** Which of the new values the application can't use; empty if it can use all. */
-    record Checked(List<Problem> problems) implements Reply {
+    /**
+     * The answer of an application. A node of an earlier version sends and passes on only the problems.
+     *
+     * @param problems why it rejects the write; empty if it does not
+     * @param description null unless it was asked for its schema
+     */
+    record Checked(List<Problem> problems, Verdict verdict, @Nullable Description description) implements Reply {
         public Checked {
             problems = List.copyOf(problems);
+        }
+
+        public Checked(List<Problem> problems) {
+            this(problems, Verdict.NONE, null);
         }
     }
 

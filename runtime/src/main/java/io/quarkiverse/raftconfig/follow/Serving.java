@@ -89,6 +89,10 @@ public final class Serving {
             } else if (frame instanceof Frame.Pending its) {
                 outdated = null;
                 feed.outdated = mayServe ? its.outdated() : Outdated.of(its.outdated().byName().keySet());
+            } else if (frame instanceof Frame.Census census) {
+                feed.counted = mayServe ? census
+                        : Frame.Census.sum(census.builds().entrySet().stream().limit(1)
+                                .map(it -> Frame.Census.of(it.getKey(), it.getValue().single(it.getValue().lowestRevision()))));
             } else if (frame instanceof Frame.Ask ask) {
                 return new FollowInput.Ask(new Ticket(link, ask.id()), ask.timeoutMillis(), ask.question());
             }
@@ -169,6 +173,11 @@ public final class Serving {
             outdated = all;
         }
         return all;
+    }
+
+    /** The instances that follow this node, at any distance. */
+    public Frame.Census census() {
+        return Frame.Census.sum(feeds.values().stream().map(Feed::census));
     }
 
     /** The builds of applications that follow this node, at any distance; see {@link Build#limited}. */

@@ -132,6 +132,16 @@ public final class NameRules {
                 : isListed(logging, name) && !isGuarded(name) && !isPermitted(Name.of(name).bare());
     }
 
+    /**
+     * Whether another application may have {@code name} among its {@link StorableSettings}, and the operator has not protected
+     * it. Each application that does not have this setting still ignores the value.
+     */
+    public boolean isStorableForOthers(String name) {
+        String bare = Name.of(name).bare();
+        return StorableSettings.haveFormOf(name) && !SecuritySettings.include(bare) && referringSetting(name) == null
+                && (!matches(protectedOnRequest, bare) || matches(opened, bare));
+    }
+
     private boolean isGuarded(String name) {
         String bare = Name.of(name).bare();
         if (matches(OWN, bare)) {

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.name;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,6 +52,11 @@ public final class PropertyName {
     /** Whether {@code text} can be the name of an application, which is the profile of its own properties. */
     public static boolean isApplication(String text) {
         return text.length() <= 63 && isProfile(text);
+    }
+
+    /** As {@link #isApplication}, but not for the profiles that all applications of Quarkus have. */
+    public static boolean canNameApplication(String profile) {
+        return isApplication(profile) && !List.of("prod", "dev", "test").contains(profile);
     }
 
     public static boolean isProfile(String text) {

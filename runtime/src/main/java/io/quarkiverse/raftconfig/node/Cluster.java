@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.Position;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.node.trial.Applications;
 import io.quarkiverse.raftconfig.node.trial.Checked;
 import io.quarkiverse.raftconfig.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.ports.NodeStatus;
@@ -18,7 +20,6 @@ import io.quarkiverse.raftconfig.ports.PeerRequest;
 import io.quarkiverse.raftconfig.ports.PeerResponse;
 import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.state.Transaction;
 
 /**
  * The cluster, as a member sees it. Its methods can be called from any thread and never block; stages complete on the loop, and
@@ -35,7 +36,10 @@ public interface Cluster {
     <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request);
 
     /** As {@link Node#check}, for a follower: asks the application on this node too, and shows less of the reasons. */
-    CompletionStage<Checked> checkForFollower(Supplier<Transaction> values, boolean isDryRun, long timeoutMillis);
+    CompletionStage<Checked> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
+
+    /** The applications on all members and followers. */
+    Applications applications();
 
     /** Lets instances on all nodes try values before they are written. This member conducts the trial. */
     ConductedTrial conduct(ConductedTrial.Values values);

@@ -1,15 +1,16 @@
 package io.quarkiverse.raftconfig.node;
 
 import java.time.Instant;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Instances;
 import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.node.trial.Application;
 import io.quarkiverse.raftconfig.node.trial.Checked;
 import io.quarkiverse.raftconfig.node.trial.Followers;
@@ -21,7 +22,6 @@ import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.StampedCommand;
-import io.quarkiverse.raftconfig.state.Transaction;
 
 /**
  * The node of this process: a member ({@link RaftNode}), or a follower. Its methods can be called from any thread and never
@@ -42,8 +42,8 @@ public interface Node {
      */
     CompletionStage<Outcome> propose(Command command, long timeoutMillis);
 
-    /** @param unchecked if members have asked other applications for this follower, gets those that did not answer */
-    default CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<List<String>> unchecked) {
+    /** @param verdicts on a follower, gets those of the applications that the member has asked */
+    default CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<Verdicts> verdicts) {
         return propose(command, timeoutMillis);
     }
 
@@ -58,10 +58,10 @@ public interface Node {
      * As {@link #readLinearizable}, for a dry run of {@code write}. Members accept only some writes of a follower, so this also
      * fails as {@link #propose} would: of kind {@code CONFLICT}.
      *
-     * @param unchecked as in {@link #propose(Command, long, Consumer)}
+     * @param verdicts as in {@link #propose(Command, long, Consumer)}
      */
     default CompletionStage<PublishedState> readForDryRun(StampedCommand write, long timeoutMillis,
-            Consumer<List<String>> unchecked) {
+            Consumer<Verdicts> verdicts) {
         return readLinearizable(timeoutMillis);
     }
 
@@ -72,13 +72,18 @@ public interface Node {
      * Asks each other application whether it can use new values: one running instance of each build. Takes no time if there is
      * none. On a follower it asks nobody, because members do that for its writes.
      *
-     * @param values returns a transaction that sets them, without secrets
+     * @param inquiry only called if there may be such an application
      * @return completes within {@code timeoutMillis}; never fails
      */
-    CompletionStage<Checked> check(Supplier<Transaction> values, boolean isDryRun, long timeoutMillis);
+    CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
 
-    /** On a follower, reports to the members of which properties the application uses older values until it restarts. */
-    default void usesOldValuesOf(Set<String> names) {
+    /** On a follower, reports to the members whether the application needs a restart, and which beans have failed. */
+    default void reportCondition(Instances condition) {
+    }
+
+    /** Whether another running application is known to have {@code profile}. A follower knows none. */
+    default boolean isProfileOfAnother(String profile) {
+        return false;
     }
 
     /** Whether another application or version may have the stored values. Always on a follower: it does not know the others. */

@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.core.Position;
 import io.quarkiverse.raftconfig.core.Recovered;
 import io.quarkiverse.raftconfig.follow.Frame;
 import io.quarkiverse.raftconfig.follow.FrameCodec;
+import io.quarkiverse.raftconfig.follow.Inquiry;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.node.host.Notifier;
@@ -51,7 +52,6 @@ import io.quarkiverse.raftconfig.state.Command;
 import io.quarkiverse.raftconfig.state.ConfigState;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.PublishedState;
-import io.quarkiverse.raftconfig.state.Transaction;
 
 /** A member of a cluster, or a node that is to become one. */
 public final class RaftNode implements Node, Cluster {
@@ -269,6 +269,8 @@ public final class RaftNode implements Node, Cluster {
         if (frame instanceof Frame.Builds its) {
             applications.announced(from, its.builds());
             return CompletableFuture.completedFuture(message);
+        } else if (frame instanceof Frame.Census) {
+            return applications.census().thenApply(FrameCodec::encode);
         } else if (frame instanceof Frame.Try its) {
             return CompletableFuture.completedFuture(FrameCodec.encode(participant.heard(its, followers)));
         } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Await await) {
@@ -285,6 +287,16 @@ public final class RaftNode implements Node, Cluster {
     @Override
     public boolean mayMeetOtherBuilds() {
         return applications.builds().size() > 1;
+    }
+
+    @Override
+    public boolean isProfileOfAnother(String profile) {
+        return applications.isProfileOfAnother(profile);
+    }
+
+    @Override
+    public Applications applications() {
+        return applications;
     }
 
     @Override
@@ -306,13 +318,13 @@ public final class RaftNode implements Node, Cluster {
     }
 
     @Override
-    public CompletionStage<Checked> check(Supplier<Transaction> values, boolean isDryRun, long timeoutMillis) {
-        return applications.check(values, false, isDryRun, timeoutMillis);
+    public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+        return applications.check(inquiry, false, isDryRun, timeoutMillis);
     }
 
     @Override
-    public CompletionStage<Checked> checkForFollower(Supplier<Transaction> values, boolean isDryRun, long timeoutMillis) {
-        return applications.check(values, true, isDryRun, timeoutMillis);
+    public CompletionStage<Checked> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+        return applications.check(inquiry, true, isDryRun, timeoutMillis);
     }
 
     /** @param own the followers of this member only */

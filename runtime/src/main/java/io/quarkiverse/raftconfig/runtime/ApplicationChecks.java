@@ -2,29 +2,45 @@ package io.quarkiverse.raftconfig.runtime;
 
 import java.util.List;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.NextStart;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.InternalNames;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
+import io.quarkiverse.raftconfig.usage.Effect;
 import io.quarkiverse.raftconfig.write.ValueRules;
 
-/** Which values the application on this node can use: by its declarations, its reads and its next start. */
-record ApplicationChecks(Schema schema, PropertyUses uses, DeclaredValues values, NextStart start) implements ValueRules {
+/**
+ * Which values the application on this node can use: by its declarations, its reads and its next start.
+ *
+ * @param isProfileOfAnother for a profile that is not active here, whether it stands for another application
+ */
+record ApplicationChecks(Schema schema, PropertyUses uses, DeclaredValues values, NextStart start,
+        Predicate<String> isProfileOfAnother, boolean storesSettingsOfOthers) implements ValueRules {
+    @Override
+    public boolean isOfAnotherApplication(String name) {
+        String profile = Name.of(name).profile();
+        return profile != null && uses.isOfInactiveProfile(name) && PropertyName.canNameApplication(profile)
+                && isProfileOfAnother.test(profile);
+    }
+
     @Override
     public List<String> problems(String name, String value) {
-        return values.problems(name, value);
+        return isOfAnotherApplication(name) ? List.of() : values.problems(name, value);
     }
 
     @Override
     public List<String> problemsWhereDeclared(String name, String value) {
-        return values.problemsWhereDeclared(name, value);
+        return isOfAnotherApplication(name) ? List.of() : values.problemsWhereDeclared(name, value);
     }
 
     @Override
@@ -34,12 +50,12 @@ record ApplicationChecks(Schema schema, PropertyUses uses, DeclaredValues values
 
     @Override
     public boolean mayPreventNextStart(Change change) {
-        return start.mayDependOn(change);
+        return !isOfAnotherApplication(change.name()) && start.mayDependOn(change);
     }
 
     @Override
     public List<Violation> problemsOfNextStart(List<Change> changes, ImaginedState before) {
-        return start.problems(changes, before);
+        return start.problems(changes.stream().filter(it -> !isOfAnotherApplication(it.name())).toList(), before);
     }
 
     @Override
@@ -64,6 +80,6 @@ record ApplicationChecks(Schema schema, PropertyUses uses, DeclaredValues values
 
     @Override
     public boolean needsRestart(String name) {
-        return uses.needsRestart(name);
+        return !isOfAnotherApplication(InternalNames.propertyOf(name)) && uses.needsRestart(name);
     }
 }

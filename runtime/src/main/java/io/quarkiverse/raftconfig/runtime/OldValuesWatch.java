@@ -18,6 +18,7 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.inject.Singleton;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.follow.Instances;
 import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkiverse.raftconfig.ports.Loop;
 import io.quarkiverse.raftconfig.schema.OldValues;
@@ -27,25 +28,27 @@ import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InjectableContext;
 
 /**
- * Calls {@link OldValues} when beans are created. On a follower it also reports the result to the members, which can't ask
- * each of thousands of followers.
+ * Calls {@link OldValues} when beans are created. On a follower it also reports old values and failed beans to the
+ * members, which can't ask each of thousands of followers.
  */
 final class OldValuesWatch {
 
     /** So that many writes cause one search. */
     private static final Duration AFTER_CHANGE = Duration.ofMillis(500);
-    /** Code may read a value again at any time. */
+    /** Code may read a value again at any time, and the creation of a failed bean is repeated. */
     private static final Duration WHILE_OUTDATED = Duration.ofSeconds(30);
 
+    private final Running application;
     private final RunningNode running;
     private final OldValues values;
     private final Executor workers;
     private final AtomicBoolean isDueSoon = new AtomicBoolean();
     private final AtomicBoolean isDueLater = new AtomicBoolean();
 
-    OldValuesWatch(RunningNode running, OldValues values, Executor workers) {
-        this.running = running;
-        this.values = values;
+    OldValuesWatch(Running application, Executor workers) {
+        this.application = application;
+        this.running = application.booting().node();
+        this.values = application.oldValues();
         this.workers = workers;
         values.follow(beans(Arc.container(), values.keepingClasses()));
     }
@@ -81,15 +84,18 @@ final class OldValuesWatch {
         if (isDue.compareAndSet(false, true)) {
             Loop.unlessStopped(() -> running.later(delay, () -> Loop.unlessStopped(() -> workers.execute(() -> {
                 isDue.set(false);
-                report();
+                // Only then is it known whether a bean has failed.
+                Loop.unlessStopped(() -> {
+                    var unused = application.parts().catchUp().whenCompleteAsync((done, failure) -> report(), workers);
+                });
             }))));
         }
     }
 
     private synchronized void report() {
-        Set<String> names = values.find(name -> true).keySet();
-        Loop.unlessStopped(() -> running.node().usesOldValuesOf(names));
-        if (!names.isEmpty()) {
+        Instances condition = application.condition();
+        Loop.unlessStopped(() -> running.node().reportCondition(condition));
+        if (condition.outdated().instances() > 0 || !condition.failed().isEmpty()) {
             reportAfter(WHILE_OUTDATED, isDueLater);
         }
     }

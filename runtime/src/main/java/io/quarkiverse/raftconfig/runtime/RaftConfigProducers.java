@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.client.BlockingConfigStore;
 import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.client.UniConfigStore;
+import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.health.NodeHealth;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.call.CallingThread;
@@ -27,6 +28,7 @@ import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Schema;
+import io.quarkiverse.raftconfig.schema.Usages;
 import io.quarkiverse.raftconfig.settings.Settings;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.Shadows;
@@ -82,6 +84,18 @@ public class RaftConfigProducers {
     @Singleton
     OldValues oldValues() {
         return application().oldValues();
+    }
+
+    @Produces
+    @Singleton
+    Usages usages() {
+        return application().usages();
+    }
+
+    @Produces
+    @Singleton
+    Build build() {
+        return application().build();
     }
 
     @Produces

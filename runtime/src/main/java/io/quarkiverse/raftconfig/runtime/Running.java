@@ -1,18 +1,24 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.util.List;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import jakarta.validation.Validator;
 
+import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.follow.Build;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Instances;
 import io.quarkiverse.raftconfig.live.RunningConfig;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.name.NameRules;
+import io.quarkiverse.raftconfig.node.call.CallingThread;
 import io.quarkiverse.raftconfig.ports.Loop;
+import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkiverse.raftconfig.schema.HeldValues;
 import io.quarkiverse.raftconfig.schema.ImaginedConfig;
@@ -22,10 +28,16 @@ import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Readers;
 import io.quarkiverse.raftconfig.schema.Schema;
+import io.quarkiverse.raftconfig.schema.Trait;
+import io.quarkiverse.raftconfig.schema.Usages;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.SeenReads;
 import io.quarkiverse.raftconfig.source.Shadows;
+import io.quarkiverse.raftconfig.state.Transaction.Change;
+import io.quarkiverse.raftconfig.usage.Effect;
+import io.quarkiverse.raftconfig.usage.FailedPlace;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InstanceHandle;
@@ -79,8 +91,37 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
         Schema schema = booting().schema();
         DeclaredValues values = new DeclaredValues(schema, configured.config(), booting().recipe(), validator,
                 configured.classes());
+        RaftConfigSettings settings = booting().node().settings().mapping();
+        // With these settings the store is known to be shared, also while the other application is down.
+        boolean isShared = hasName() || settings.followers().settings();
         return new ApplicationChecks(schema, uses, values,
-                new NextStart(schema, uses, imagined, values, new MappingValidator(() -> validator)));
+                new NextStart(schema, uses, imagined, values, new MappingValidator(() -> validator)),
+                profile -> isShared || booting().node().node().isProfileOfAnother(profile), settings.followers().settings());
+    }
+
+    private boolean hasName() {
+        return booting().node().settings().mapping().application().isPresent();
+    }
+
+    Build build() {
+        return new Build(configured.name(), booting().schema().fingerprint(), configured.profiles());
+    }
+
+    Usages usages() {
+        return new Usages(booting().schema(), uses, oldValues, shadows, booting().node().nameRules());
+    }
+
+    /** Whether this instance needs a restart, and which of its beans have failed. May block. */
+    Instances condition() {
+        RunningNode node = booting().node();
+        return Instances.one(node.id(), node.node().state().revision(), oldValues.find(name -> true).keySet(),
+                parts().stale().stream().map(it -> new FailedPlace(it.place(), it.reason())).toList());
+    }
+
+    private InquiryChecks checksOf(Inquiry inquiry) {
+        return new InquiryChecks(inquiry, Arc.container().instance(ApplicationChecks.class).get(), usages(),
+                configured.profiles(),
+                hasName());
     }
 
     /** What beans and settings need to follow changes. */
@@ -94,9 +135,13 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
     void answerOtherNodes() {
         Booting booting = booting();
         RunningNode node = booting.node();
-        Build build = new Build(configured.name(), booting.schema().fingerprint());
+        Build build = build();
+        Executor workers = task -> Arc.container().instance(CallingThread.class).get().others().execute(task);
+        InquiryAnswers answers = new InquiryAnswers(node.node(), node.encryption(), parts(), this::checksOf, workers,
+                node::later);
         node.onNotifier(() -> {
-            node.node().runs(new ApplicationHere(build, uses, Set.copyOf(configured.profiles()), node.nameRules(),
+            node.node().runs(new ApplicationHere(build, uses, answers,
+                    () -> CompletableFuture.completedFuture(this).thenApplyAsync(Running::condition, workers),
                     booting.view(), parts(), booting.values().areAll() ? new SelfJudgement(configured.liveValues()) : null));
             Loop.unlessStopped(() -> TypedSecrets.watch(node, booting.schema()));
         });
@@ -108,9 +153,27 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
         booting.attempt().succeeded();
         uses.startHasEnded(task -> Loop.unlessStopped(() -> workers.execute(task)));
         if (booting.values().areAll()) {
-            OldValuesWatch watch = new OldValuesWatch(booting.node(), oldValues, workers);
+            OldValuesWatch watch = new OldValuesWatch(this, workers);
             booting.afterEachChange(watch::changed);
             booting.node().onNotifier(() -> watch.changed(booting.view().now()));
+        }
+        if (booting.node().node().cluster() == null) {
+            Loop.unlessStopped(() -> workers.execute(this::warmUpChecks));
+        }
+    }
+
+    /** The first check creates the validator and loads many classes, which can take longer than a member waits. */
+    private void warmUpChecks() {
+        List<Change> removals = Stream.<Predicate<Declaration>> of(Declaration::mapped, it -> it.has(Trait.SETTING))
+                .flatMap(kind -> booting().schema().declarations().stream().filter(kind).limit(1))
+                .map(it -> new Change(Schema.withoutWildcards(it.name()), null, Expectation.none())).toList();
+        try {
+            InquiryChecks checks = checksOf(Inquiry.of(Inquiry.Topic.NEXT_START, 0, removals));
+            checks.findingsAfterWrite();
+            checks.problemsOfNextStart(booting().node().clearState());
+        } catch (RuntimeException e) {
+            // A command may have ended already.
+            RaftConfigLog.LOG.debugf("The checks were not warmed up: %s", e.getClass().getName());
         }
     }
 }

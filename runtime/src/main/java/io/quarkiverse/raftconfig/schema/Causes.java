@@ -19,6 +19,7 @@ final class Causes {
     private final NavigableMap<String, String> written = new TreeMap<>();
     private final Set<String> indirect = new TreeSet<>();
     private final Set<String> removed = new HashSet<>();
+    private final Set<String> revealed = new TreeSet<>();
 
     Causes(List<Change> changes, Readers readers) {
         for (Change change : changes) {
@@ -30,6 +31,10 @@ final class Causes {
             }
             if (change.value() == null) {
                 removed.add(name);
+                if (!name.equals(change.name())) {
+                    // The application now gets the shared value, which it may never have checked.
+                    revealed.add(name);
+                }
             }
         }
         // A removal reveals what the stored value has hidden.
@@ -43,6 +48,11 @@ final class Causes {
     /** Those that get their values from other names: by an expression, or by an interceptor. They may have wildcards. */
     Set<String> indirect() {
         return indirect;
+    }
+
+    /** Those whose value for a profile is removed. */
+    Set<String> revealed() {
+        return revealed;
     }
 
     Stream<String> below(String prefix) {

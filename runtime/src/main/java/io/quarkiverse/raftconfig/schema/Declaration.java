@@ -6,6 +6,8 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.usage.Effect;
+
 /**
  * One place in the application that declares a property: an injection point, or a property of a mapping.
  *

@@ -56,12 +56,16 @@ public final class DeclaredValues {
      * What is wrong with {@code value}, the class that declares the property, and what is allowed; empty if the value is valid.
      */
     public List<String> problems(String name, String value) {
-        List<String> problems = new ArrayList<>();
-        if (validatesUnknown && !recipe.ignores(name)) {
-            schema.notMappedBy(name).stream().map(it -> unmapped(name, it)).forEach(problems::add);
-        }
+        List<String> problems = new ArrayList<>(problemsOfName(name));
         problems.addAll(problemsWhereDeclared(name, value));
         return problems;
+    }
+
+    /** Empty unless {@code name} is below the prefix of a mapping that does not have it. */
+    public List<String> problemsOfName(String name) {
+        return validatesUnknown && !recipe.ignores(name)
+                ? schema.notMappedBy(name).stream().map(it -> unmapped(name, it)).toList()
+                : List.of();
     }
 
     /**

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.SeenReads;
 import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.usage.Effect;
 
 /**
  * The places on this instance that keep the value of a name until a restart: those that the application declares, those that

@@ -105,7 +105,8 @@ public final class NextStart {
             around.addAll(Name.of(name).beginnings());
         });
         List<Need> needs = new ArrayList<>();
-        causes.indirect().stream().map(Schema::withoutWildcards).distinct().filter(it -> !schema.declarationsOf(it).isEmpty())
+        Stream.concat(causes.indirect().stream(), causes.revealed().stream()).map(Schema::withoutWildcards).distinct()
+                .filter(it -> !schema.declarationsOf(it).isEmpty())
                 .forEach(it -> needs.add(new ReaderNeed(it, causes, readers.inputs(it), schema, values, config)));
         among(groupsByPrefix, around).forEach(it -> needs.add(new MappingNeed(it, causes, schema, config, validator)));
         among(pointsByName, around).filter(causes::concern).forEach(it -> needs.add(new InjectionNeed(it, causes, config)));

@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.name.Typos;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.SeenReads;
+import io.quarkiverse.raftconfig.usage.Effect;
 
 /**
  * Whether and when the application on this node uses a property: by what it declares, and by what it was seen to read. A read

@@ -15,6 +15,7 @@ import io.quarkiverse.raftconfig.generation.Generation;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
+import io.quarkiverse.raftconfig.usage.Effect;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
 import io.smallrye.config.SmallRyeConfig;

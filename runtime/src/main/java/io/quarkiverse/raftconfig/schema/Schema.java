@@ -27,6 +27,7 @@ import io.quarkiverse.raftconfig.name.DeclaredNames;
 import io.quarkiverse.raftconfig.name.LogLevel;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.state.Fingerprint;
+import io.quarkiverse.raftconfig.usage.Effect;
 
 /** All properties that this build of the application declares. Immutable. */
 public final class Schema {

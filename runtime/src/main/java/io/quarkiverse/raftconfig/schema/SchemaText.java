@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.usage.Effect;
+
 /**
  * The text format of the schema in the application: a line for each mapping, class and declaration, sorted, with fields
  * separated by tabs. The same sources always give the same text.

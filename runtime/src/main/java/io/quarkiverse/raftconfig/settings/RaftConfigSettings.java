@@ -204,6 +204,14 @@ public interface RaftConfigSettings {
          */
         @ConfigDocDefault("none: followers only read")
         Optional<List<String>> write();
+
+        /**
+         * Whether this node stores the settings of REST clients, pools, caches and Fault Tolerance for other applications, such
+         * as `%orders.quarkus.rest-client.bank.url`. Only an application that is built with `live` uses them. A list in
+         * `names.protected` still applies. Set the same on all members.
+         */
+        @WithDefault("false")
+        boolean settings();
     }
 
     interface Peer {

@@ -218,8 +218,9 @@ public final class SettingsReader {
     private void checkApplication(RaftConfigSettings settings) {
         settings.application().filter(it -> !PropertyName.isApplication(it))
                 .ifPresent(it -> problem("application", it, PropertyName.APPLICATION_FORM));
-        settings.application().filter(List.of("prod", "dev", "test")::contains).ifPresent(
-                it -> problem("application", it, "a name that is not one of the profiles prod, dev and test"));
+        settings.application().filter(name -> PropertyName.isApplication(name) && !PropertyName.canNameApplication(name))
+                .ifPresent(
+                        it -> problem("application", it, "a name that is not one of the profiles prod, dev and test"));
         if (!launchMode.isDevOrTest() && isUnresolved("application")) {
             problem("application", "refers to a property or environment variable that is not set. Set it, because without a "
                     + "name the application would not get its own properties");

@@ -1,11 +1,10 @@
 package io.quarkiverse.raftconfig.write;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.node.call.Deadline;
 import io.quarkiverse.raftconfig.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.state.Outcome;
@@ -17,8 +16,8 @@ final class Attempt {
     final Deadline deadline;
     /** Threads that may block. */
     final Executor others;
-    /** The other applications that could not be asked. */
-    final Set<String> unchecked = new ConcurrentSkipListSet<>();
+    /** Of the other applications. */
+    volatile Verdicts verdicts = Verdicts.NOT_ASKED;
 
     /** With what the rules have added. */
     volatile Write write;
@@ -33,5 +32,9 @@ final class Attempt {
         this.write = asked;
         this.deadline = calls.deadline(asked.timeout());
         this.others = calls.thread().others();
+    }
+
+    void judged(Verdicts received) {
+        verdicts = received;
     }
 }

@@ -68,7 +68,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
             Write write = permitted(named, Duration.ofMillis(timeoutMillis))
                     .with(Write.Option.DRY_RUN, purpose == Purpose.DRY_RUN);
             return writer.get().check(write, (StampedCommand) accepted, purpose == Purpose.COPY)
-                    .thenApply(unchecked -> new Accepted(accepted, unchecked));
+                    .thenApply(verdicts -> new Accepted(accepted, verdicts));
         }).exceptionally(failure -> {
             throw forFollower(RequestFailedException.unwrapped(failure));
         });

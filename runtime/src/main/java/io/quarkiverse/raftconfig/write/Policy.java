@@ -4,6 +4,7 @@ import static io.quarkiverse.raftconfig.write.Rule.APPROVAL;
 import static io.quarkiverse.raftconfig.write.Rule.CONDITIONS;
 import static io.quarkiverse.raftconfig.write.Rule.DRIFT;
 import static io.quarkiverse.raftconfig.write.Rule.IF_MATCH;
+import static io.quarkiverse.raftconfig.write.Rule.KNOWN_NAMES;
 import static io.quarkiverse.raftconfig.write.Rule.NAMES;
 import static io.quarkiverse.raftconfig.write.Rule.NEW_VALUES;
 import static io.quarkiverse.raftconfig.write.Rule.NEXT_START;
@@ -31,10 +32,10 @@ import java.util.Set;
 final class Policy {
 
     /** Whatever the kind: to a member, a rollback that was sent as a transaction looks like any other. */
-    private static final List<Rule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, OTHER_APPLICATIONS);
+    private static final List<Rule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES);
     /** The application's own code may write what people may not. */
     private static final Set<Rule> ONLY_OVER_HTTP = EnumSet.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS,
-            DRIFT, USED_NAMES, REMOVALS);
+            DRIFT, REMOVALS, KNOWN_NAMES, USED_NAMES);
 
     private Policy() {
     }
@@ -50,14 +51,14 @@ final class Policy {
     private static List<Rule> of(Write.Kind kind) {
         return switch (kind) {
             case CHANGE -> List.of(TIMES, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
-                    CONDITIONS, PLANNABLE, NEXT_START, TRIABLE, OTHER_APPLICATIONS);
+                    CONDITIONS, PLANNABLE, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, TRIABLE);
             case IMPORT -> List.of(REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, IF_MATCH, PROPOSABLE, SIZE, NEW_VALUES, CONDITIONS,
-                    DRIFT, USED_NAMES, REMOVALS, NEXT_START, OTHER_APPLICATIONS);
+                    DRIFT, REMOVALS, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES);
             case APPROVAL -> List.of(TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, OTHER_APPLICATIONS);
             case BEGIN -> List.of(SIZE, NEW_VALUES, NEXT_START, OTHER_APPLICATIONS);
             // Going back needs neither a mapping that has the name, nor a check of the next start.
-            case UNDO -> List.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, TRIABLE,
-                    OTHER_APPLICATIONS);
+            case UNDO ->
+                List.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, OTHER_APPLICATIONS, TRIABLE);
             case ROLLBACK -> List.of(SIZE, TYPES, IF_MATCH, RIGHTS, APPROVAL, PROPOSABLE, OTHER_APPLICATIONS);
             case RESTORE -> List.of(SIZE, TYPES);
             case CANCEL -> List.of(APPROVAL, PROPOSABLE);

@@ -65,7 +65,7 @@ record Restores(NodeCalls calls, WriteRules rules) {
     /** Sends the part with this number and those after it. */
     private CompletableFuture<Written> put(List<RestorePart> parts, int number, Attempt attempt) {
         boolean last = number == parts.size() - 1;
-        return calls.proposing(parts.get(number), attempt.deadline, attempt.unchecked::addAll).exceptionally(failure -> {
+        return calls.proposing(parts.get(number), attempt.deadline, attempt::judged).exceptionally(failure -> {
             RuntimeException cause = NodeCalls.apiException(failure);
             throw last || !(cause instanceof OutcomeUnknown) ? cause
                     : new NoLeader(cause.getMessage() + "; nothing was restored, because not all parts were sent");

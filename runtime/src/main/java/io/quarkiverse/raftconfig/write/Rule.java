@@ -31,20 +31,33 @@ enum Rule {
     CONDITIONS,
     /** It overwrites nothing that others have changed since the last import from the source in its {@link Guards}. */
     DRIFT,
-    /** The application uses the names that get new values, if its {@link Guards} demand that. */
-    USED_NAMES,
+
     /** It removes at most as many properties as its {@link Guards} allow. */
     REMOVALS,
     /** No other end is planned before a begin, and this node can read the values that an end restores. */
     PLANNABLE,
     /** The application on this node could still start (ADR 0095). */
     NEXT_START,
-    /** Running instances can try at least one value. An import needs none: a pipeline asks for a trial of every file. */
-    TRIABLE,
-    /** The other applications can use the new values (ADR 0091). */
-    OTHER_APPLICATIONS;
+    /** The other applications can use the new values, and could still start (ADR 0091 and 0104). */
+    OTHER_APPLICATIONS,
 
-    boolean comesAfterRead() {
-        return compareTo(CONDITIONS) >= 0;
+    // The following rules see the verdicts of the other applications.
+
+    /** Another application with a name knows its own names that get new values. */
+    KNOWN_NAMES,
+    /** An application uses each name that gets a new value, if its {@link Guards} demand that. */
+    USED_NAMES,
+    /** Running instances can try at least one value. An import needs none: a pipeline asks for a trial of every file. */
+    TRIABLE;
+
+    enum Stage {
+        BEFORE_READ,
+        AFTER_READ,
+        AFTER_VERDICTS
+    }
+
+    Stage stage() {
+        return compareTo(CONDITIONS) < 0 ? Stage.BEFORE_READ
+                : compareTo(KNOWN_NAMES) < 0 ? Stage.AFTER_READ : Stage.AFTER_VERDICTS;
     }
 }

@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.state.InternalNames;
 import io.quarkiverse.raftconfig.state.Outcome;
@@ -38,7 +38,8 @@ final class Rules {
     }
 
     /** Throws if {@code write} violates {@code rule}. Returns the write, to which the rule may have added something. */
-    Write apply(Rule rule, Write write, Basis basis) {
+    Write apply(Rule rule, Write write, Basis basis, Verdicts verdicts) {
+        UsageRules usage = new UsageRules(allowed, write, basis, verdicts);
         return switch (rule) {
             case TIMES -> passing(write, () -> checkTimes(write, basis));
             case IF_MATCH -> guarded(write);
@@ -54,13 +55,14 @@ final class Rules {
                     () -> write.rights().requireWrite(write.concerned().map(Change::name).distinct().toList()));
             case CONDITIONS -> passing(write, () -> checkConditions(write, basis));
             case DRIFT -> passing(write, () -> DriftSearch.check(write, basis));
-            case USED_NAMES -> passing(write, () -> checkUsed(write, basis));
             case REMOVALS -> passing(write, () -> checkRemovals(write));
             case PLANNABLE -> passing(write, () -> checkPlannable(write, basis));
             case NEXT_START -> passing(write, () -> nextStart.check(write, basis));
-            case TRIABLE -> passing(write, () -> checkTriable(write));
             // It needs the network, so it is a step of the Writer.
             case OTHER_APPLICATIONS -> write;
+            case KNOWN_NAMES -> passing(write, usage::checkKnown);
+            case USED_NAMES -> passing(write, usage::checkUsed);
+            case TRIABLE -> passing(write, usage::checkTriable);
         };
     }
 
@@ -78,7 +80,7 @@ final class Rules {
             case PLANNABLE -> !write.schedule().isNow();
             case NEXT_START -> nextStart.mayReject(write);
             case TIMES, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NAMES, TYPES, NEW_VALUES, RIGHTS,
-                    DRIFT, USED_NAMES, REMOVALS, TRIABLE, OTHER_APPLICATIONS ->
+                    DRIFT, REMOVALS, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES, TRIABLE ->
                 false;
         });
     }
@@ -198,21 +200,6 @@ final class Rules {
         }
     }
 
-    private void checkUsed(Write write, Basis basis) {
-        if (write.guards().rejectsUnused()) {
-            Rejections.refuse(withoutSameValues(write, basis).filter(it -> it.value() != null).map(Change::name)
-                    .map(InternalNames::propertyOf).flatMap(name -> Stream.ofNullable(allowed.values().whyUnused(name))
-                            .map(why -> new Violation(PropertyName.printable(name), why)))
-                    .limit(WriteRules.IMPORT_VIOLATIONS_MAX).toList());
-        }
-    }
-
-    /** An import from an {@link ImportSource} writes some values again, only to mark them. */
-    private Stream<Change> withoutSameValues(Write write, Basis basis) {
-        return write.transaction().changes().stream().filter(it -> allowed.names().isSecret(it.name())
-                || basis.visible().get(it.name()).filter(stored -> stored.value().equals(it.value())).isEmpty());
-    }
-
     private static void checkRemovals(Write write) {
         List<Change> removals = write.changes().filter(it -> it.value() == null).toList();
         if (removals.size() > write.guards().removalsMax()) {
@@ -246,25 +233,4 @@ final class Rules {
         }
     }
 
-    /** The changes that instances try. The others are written with them. May block. */
-    List<Change> tried(Write write, Basis basis) {
-        boolean mayBeOfFile = write.kind() == Write.Kind.IMPORT || write.kind() == Write.Kind.APPROVAL;
-        // An import may have plans. There is nothing to try in them.
-        return (mayBeOfFile ? withoutSameValues(write, basis) : write.transaction().changes().stream())
-                .filter(it -> !InternalNames.contain(it.name()) && !allowed.values().needsRestart(it.name())).toList();
-    }
-
-    private void checkTriable(Write write) {
-        if (write.trial() == null || write.is(Write.Option.PROPOSED)) {
-            return;
-        }
-        List<Change> changes = write.transaction().changes();
-        if (changes.stream().allMatch(it -> allowed.values().needsRestart(it.name()))) {
-            Rejections.refuse(changes.stream().map(it -> new Violation(PropertyName.printable(it.name()),
-                    "takes effect after a restart, so it can't be tried first. Write it without a trial")).toList());
-        }
-        if (!write.transaction().compares().isEmpty()) {
-            throw Rejections.refused("trial", "is not possible for a transaction with comparisons");
-        }
-    }
 }

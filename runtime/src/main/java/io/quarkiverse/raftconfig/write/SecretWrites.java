@@ -10,7 +10,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
@@ -31,6 +30,8 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
 
 /** Keeps the secrets of a write from others: encrypts them for the leader, and leaves them out of checks. Thread-safe. */
 final class SecretWrites {
+    /** Stands for the value of a secret in checks by other nodes. */
+    static final String PLACEHOLDER = "secret";
     /**
      * The most bytes of names and encrypted values in one write. A write is one log entry, which must fit into one message to a
      * peer. Only writes with very many tiny secrets can be larger.
@@ -111,20 +112,10 @@ final class SecretWrites {
         });
     }
 
-    /** A transaction that sets the new values of {@code write}, for other applications to check. */
-    Transaction newValuesWithoutSecrets(Write write, Basis basis) {
-        Predicate<String> secret = namesIn(write, basis);
-        UnaryOperator<List<Change>> newValues = changes -> changes.stream()
-                .filter(it -> it.value() != null && !InternalNames.contain(it.name()) && !secret.test(it.name()))
-                .map(it -> new Change(it.name(), it.value(), Expectation.none())).toList();
-        return new Transaction("", null, null, newValues.apply(write.transaction().changes())).comparing(List.of(),
-                newValues.apply(write.transaction().otherwise()));
-    }
-
     /** The same with a placeholder for the value of each secret. A member needs no more to check its name. */
     StampedCommand withPlaceholders(StampedCommand command) {
         UnaryOperator<List<Change>> hidden = changes -> changes.stream()
-                .map(it -> isSecret(it) ? new Change(it.name(), "secret", it.expectation()) : it).toList();
+                .map(it -> isSecret(it) ? new Change(it.name(), PLACEHOLDER, it.expectation()) : it).toList();
         return command instanceof Transaction its ? its.with(hidden.apply(its.changes()), hidden.apply(its.otherwise()))
                 : command;
     }

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
  * {@link Rule#NEXT_START}: rejects a write if the application on this node could start before it, but not after it. The time
  * after the planned ends counts too.
  */
-record StartAfterWrite(ValueRules values) {
+public record StartAfterWrite(ValueRules values) {
     private static final String AFTER_ENDS = ". This concerns the time after the planned end of a temporary value: see GET /plans";
 
     boolean mayReject(Write write) {
@@ -36,7 +36,8 @@ record StartAfterWrite(ValueRules values) {
         boolean isTemporary = write.schedule().until() != null;
         ClearState state = basis.clear();
         List<Violation> problems = problems(changes, isTemporary, state);
-        if (problems.isEmpty() || isProposedRollback(write, changes, state)) {
+        if (problems.isEmpty() || (write.target() instanceof Target.OpenProposal proposal
+                && isProposedRollback(proposal.revision(), changes, isTemporary, state))) {
             return;
         }
         // A follower may be in wrong hands, so it does not learn what the application declares.
@@ -46,9 +47,8 @@ record StartAfterWrite(ValueRules values) {
     }
 
     /** A proposal does not store its kind. If it broke this rule when it was made, it is a rollback: others were rejected. */
-    private boolean isProposedRollback(Write write, List<Change> changes, ClearState state) {
-        return write.target() instanceof Target.OpenProposal proposal && state.reaches(proposal.revision())
-                && !problems(changes, write.schedule().until() != null, state.asOf(proposal.revision())).isEmpty();
+    public boolean isProposedRollback(long proposal, List<Change> changes, boolean isTemporary, ClearState state) {
+        return state.reaches(proposal) && !problems(changes, isTemporary, state.asOf(proposal)).isEmpty();
     }
 
     /**
@@ -57,7 +57,7 @@ record StartAfterWrite(ValueRules values) {
      * @param changes may store the ends of some of them
      * @param isTemporary whether all of them end
      */
-    List<Violation> problems(List<Change> changes, boolean isTemporary, ClearState state) {
+    public List<Violation> problems(List<Change> changes, boolean isTemporary, ClearState state) {
         List<Violation> now = values.problemsOfNextStart(
                 changes.stream().filter(it -> !InternalNames.contain(it.name())).toList(), state.after(List.of()));
         List<Change> ends = !now.isEmpty() || isTemporary ? List.of()

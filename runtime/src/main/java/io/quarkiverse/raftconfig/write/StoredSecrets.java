@@ -120,7 +120,7 @@ public record StoredSecrets(NodeCalls calls, Encryption encryption) {
         Transaction transaction = new Transaction(Transaction.Stamp.NONE.keeping(HistoryLimits.NOTHING), by,
                 changes.isEmpty() ? null : "encrypted with key " + key, null, changes);
         // A mismatch means that a secret was written meanwhile: the caller tries again.
-        return calls.proposingOnce(transaction, deadline, unchecked -> {
+        return calls.proposingOnce(transaction, deadline, verdicts -> {
         })
                 .thenApply(outcome -> outcome instanceof Outcome.Applied ? changes.size() : 0);
     }

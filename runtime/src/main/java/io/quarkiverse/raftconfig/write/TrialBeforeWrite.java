@@ -121,7 +121,7 @@ public final class TrialBeforeWrite {
                 hasFailed = true;
                 throw failure(verdict, names, node.state());
             }
-            attempt.unchecked.addAll(its.untried());
+            attempt.judged(attempt.verdicts.alsoUnchecked(its.untried()));
             return write.get();
         }, attempt.others).toCompletableFuture()
                 .whenComplete((written, failure) -> its.end(written == null ? 0 : written.applied().revision()));

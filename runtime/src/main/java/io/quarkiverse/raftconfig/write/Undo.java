@@ -20,11 +20,19 @@ final class Undo {
 
     /** The same write. A change has the kind {@link Write.Kind#UNDO} exactly if it is one in {@code basis}. */
     static Write recognized(Write write, Basis basis) {
-        boolean mayBeOne = (write.kind() == Write.Kind.CHANGE || write.kind() == Write.Kind.UNDO)
-                && write.origin() != Write.Origin.FOLLOWER
-                && write.schedule().isNow() && write.internal().isEmpty()
-                && !write.transaction().compares().isEmpty() && write.transaction().otherwise().isEmpty();
-        return !mayBeOne ? write : write.as(isUndo(write.transaction(), basis.clear()) ? Write.Kind.UNDO : Write.Kind.CHANGE);
+        return write.origin() == Write.Origin.FOLLOWER || !mayBeOne(write) ? write
+                : write.as(isUndo(write.transaction(), basis.clear()) ? Write.Kind.UNDO : Write.Kind.CHANGE);
+    }
+
+    /** Whether the write of a follower is a rollback or an undo. The application of the member makes no exception for it. */
+    static boolean goesBack(Write write, Basis basis) {
+        return write.kind() == Write.Kind.ROLLBACK || (mayBeOne(write) && isUndo(write.transaction(), basis.clear()));
+    }
+
+    private static boolean mayBeOne(Write write) {
+        return (write.kind() == Write.Kind.CHANGE || write.kind() == Write.Kind.UNDO) && write.schedule().isNow()
+                && write.internal().isEmpty() && !write.transaction().compares().isEmpty()
+                && write.transaction().otherwise().isEmpty();
     }
 
     /**

@@ -26,6 +26,16 @@ public interface ValueRules {
         return problems(name, value);
     }
 
+    /** Whether {@code name} is an own property of another application. The one on this node then accepts any value. */
+    default boolean isOfAnotherApplication(String name) {
+        return false;
+    }
+
+    /** Whether {@code followers.settings} is set. */
+    default boolean storesSettingsOfOthers() {
+        return false;
+    }
+
     /** The element of a list or map that contains {@code name}; the plain name if there is none. */
     default String elementAround(String name) {
         return Name.of(name).withoutProfile();

@@ -63,6 +63,8 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         WITHOUT_TRIAL,
         /** An administrator leaves out the approval that {@code names.approval} requires. */
         WITHOUT_APPROVAL,
+        /** Stores own names of another application that none of its running builds knows. */
+        ACCEPTS_UNKNOWN,
         /** The request has neither {@code If-Match} nor {@code If-None-Match}. */
         UNCONDITIONAL,
         /** The caller has just made a linearizable read, so the state of this node is recent enough. */

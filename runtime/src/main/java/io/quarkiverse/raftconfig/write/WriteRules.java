@@ -117,6 +117,11 @@ public record WriteRules(WriteLimits limits, ValueRules values, Encryption encry
     private @Nullable String nameProblem(Change change) {
         String problem = PropertyName.problem(change.name());
         if (problem == null && change.value() != null && names().isProtected(change.name())) {
+            if (values.isOfAnotherApplication(change.name()) && names().isStorableForOthers(change.name())) {
+                return values.storesSettingsOfOthers() ? null
+                        : "is protected. To store the settings of REST clients, pools and caches for other applications, set "
+                                + "quarkus.raft-config.followers.settings=true on all nodes with the HTTP API, and on all members";
+            }
             String setting = names().referringSetting(change.name());
             if (setting != null) {
                 return "is protected: a replicated value must not change the security of the application, and the setting "

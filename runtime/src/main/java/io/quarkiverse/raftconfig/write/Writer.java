@@ -16,6 +16,8 @@ import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.core.FeatureLevel;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.call.CallingThread;
@@ -38,15 +40,14 @@ import io.smallrye.mutiny.Uni;
  * 2  read                  a linearizable read                 if no rule needs the current state
  * 3  a retry?              Retries                             without an idempotency key
  * 4  check with the state  Rules
- * 5  ask                   the other applications              if there is only one
+ * 5  ask                   the other applications; UsageRules  the question, if there is only one
  * 6  try                   TrialBeforeWrite                    without a trial
  * 7  encode                Encoding, SecretWrites
  * 8  propose               the leader
  * </pre>
  *
  * The changes of a {@link Target} are only known after the read, so such a write takes step 1 after step 3. A dry run ends
- * after step
- * 5, and so does a write that needs an approval: its proposal is written instead.
+ * after step 5, and so does a write that needs an approval: its proposal is written instead.
  */
 public final class Writer {
     private final NodeCalls calls;
@@ -86,7 +87,7 @@ public final class Writer {
             Attempt attempt = new Attempt(write, calls);
             Uni<Written> result = Audit
                     .of(attempt, Uni.createFrom().completionStage(() -> steps(attempt)).emitOn(answers.get()))
-                    .map(written -> written.uncheckedBy(List.copyOf(attempt.unchecked)))
+                    .map(written -> written.with(attempt.verdicts))
                     .onFailure().transform(failure -> rules.explained(failure, attempt.write));
             TrialBeforeWrite trial = write.trial();
             return trial == null ? result : result.onCancellation().invoke(trial::takeBack);
@@ -96,9 +97,15 @@ public final class Writer {
     private CompletableFuture<Written> steps(Attempt attempt) {
         return checkAndRead(attempt, basis -> {
             Written first = sendsNothing(attempt.write) ? null : retries.firstResult(attempt.write, basis);
-            return first != null ? CompletableFuture.completedFuture(first)
+            return first != null ? repeated(attempt, first)
                     : checkAfterRead(attempt, basis).thenCompose(asked -> carryOut(attempt, basis));
         });
+    }
+
+    /** A retry is not checked again, but its response says who uses the values. */
+    private CompletableFuture<Written> repeated(Attempt attempt, Written first) {
+        return calls.askingOthers(() -> Inquiry.ofUsage(node.state().revision(), first.names()), false, true, attempt.deadline)
+                .thenAccept(attempt::judged).thenApply(asked -> first);
     }
 
     /**
@@ -106,9 +113,8 @@ public final class Writer {
      *
      * @param command as the follower has sent it
      * @param isCopy whether the follower has sent it before, maybe to another member, which may still make it
-     * @return the applications that could not be asked
      */
-    CompletableFuture<List<String>> check(Write write, StampedCommand command, boolean isCopy) {
+    CompletableFuture<Verdicts> check(Write write, StampedCommand command, boolean isCopy) {
         Attempt attempt = new Attempt(write, calls);
         return checkAndRead(attempt, basis -> {
             if (basis.stored().remembers(command)) {
@@ -119,12 +125,12 @@ public final class Writer {
             }
             applyToTarget(attempt, basis);
             try {
-                apply(attempt, basis, true);
+                apply(attempt, basis, Rule.Stage.AFTER_READ);
             } catch (Refused e) {
                 throw new OutcomeUnknown("this member rejects the write, but another one may have made it: " + e.getMessage());
             }
             return CompletableFuture.<Void> completedFuture(null);
-        }).thenApply(asked -> List.copyOf(attempt.unchecked));
+        }).thenApply(asked -> attempt.verdicts);
     }
 
     /**
@@ -139,12 +145,12 @@ public final class Writer {
         attempt.write = asked.target() instanceof Target.WholeBackup ? TargetChanges.of(asked, local)
                 : Undo.recognized(asked, local);
         if (!followsFromState(asked)) {
-            apply(attempt, local, false);
+            apply(attempt, local, Rule.Stage.BEFORE_READ);
         }
         Write write = attempt.write;
         // A follower itself makes the read for its dry run.
         boolean needsRead = write.target() != null || rules.needCurrentState(write)
-                || (write.isOnlyChecked() && write.origin() != Write.Origin.FOLLOWER);
+                || (write.isOnlyChecked() && write.origin() != Write.Origin.FOLLOWER) || hasBranchesForOthers(write);
         boolean isKnownRetry = retries.mayBeOne(write, local);
         if (!needsRead && !isKnownRetry) {
             return next.apply(local);
@@ -155,6 +161,12 @@ public final class Writer {
                 .thenComposeAsync(state -> next.apply(basis(state)), attempt.others);
     }
 
+    /** Only the current state shows which branch the other applications must be able to start with. */
+    private boolean hasBranchesForOthers(Write write) {
+        return !write.transaction().compares().isEmpty() && Policy.requires(Rule.OTHER_APPLICATIONS, write)
+                && node.cluster() != null && node.mayMeetOtherBuilds();
+    }
+
     private static boolean followsFromState(Write write) {
         return write.target() != null && !(write.target() instanceof Target.WholeBackup);
     }
@@ -163,27 +175,33 @@ public final class Writer {
     private CompletableFuture<Void> checkAfterRead(Attempt attempt, Basis basis) {
         applyToTarget(attempt, basis);
         attempt.write = Undo.recognized(attempt.write, basis);
-        apply(attempt, basis, true);
+        apply(attempt, basis, Rule.Stage.AFTER_READ);
         Write write = attempt.write;
         return !Policy.requires(Rule.OTHER_APPLICATIONS, write) ? CompletableFuture.completedFuture(null)
-                : calls.askingOthers(() -> secrets.newValuesWithoutSecrets(write, basis),
-                        write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), attempt.deadline)
-                        .thenAccept(attempt.unchecked::addAll);
+                : ask(write, basis, attempt.deadline).thenAccept(verdicts -> {
+                    attempt.judged(verdicts);
+                    apply(attempt, basis, Rule.Stage.AFTER_VERDICTS);
+                });
+    }
+
+    private CompletableFuture<Verdicts> ask(Write write, Basis basis, Deadline deadline) {
+        return calls.askingOthers(() -> Inquiries.of(write, basis, secrets.namesIn(write, basis)),
+                write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline);
     }
 
     /** Step 1 of a write whose changes follow from the state. */
     private void applyToTarget(Attempt attempt, Basis basis) {
         if (followsFromState(attempt.write)) {
             attempt.write = TargetChanges.of(attempt.write, basis);
-            apply(attempt, basis, false);
+            apply(attempt, basis, Rule.Stage.BEFORE_READ);
         }
     }
 
-    private void apply(Attempt attempt, Basis basis, boolean isAfterRead) {
+    private void apply(Attempt attempt, Basis basis, Rule.Stage stage) {
         for (Rule rule : Policy.of(attempt.write.kind(), attempt.write.origin())) {
-            if (rule.comesAfterRead() == isAfterRead) {
+            if (rule.stage() == stage) {
                 attempt.rule = rule;
-                attempt.write = rules.apply(rule, attempt.write, basis);
+                attempt.write = rules.apply(rule, attempt.write, basis, attempt.verdicts);
             }
         }
         attempt.rule = null;
@@ -202,7 +220,7 @@ public final class Writer {
         } else if (write.is(Write.Option.PROPOSED)) {
             return preview(attempt, basis).thenCompose(outcome -> storeProposal(attempt, (Outcome.Applied) outcome, basis));
         }
-        List<Change> tried = trial == null ? List.of() : rules.tried(write, basis);
+        List<Change> tried = trial == null ? List.of() : new UsageRules(allowed, write, basis, attempt.verdicts).tried();
         if (trial == null || tried.isEmpty()) {
             return send(attempt, encoding.ofChanges(write, basis), basis, attempt.deadline);
         }
@@ -224,7 +242,7 @@ public final class Writer {
     private CompletableFuture<Outcome> preview(Attempt attempt, Basis basis) {
         StampedCommand command = encoding.ofChanges(attempt.write, basis);
         CompletableFuture<Basis> accepted = node.cluster() != null ? CompletableFuture.completedFuture(basis)
-                : calls.readingForDryRun(secrets.withPlaceholders(command), attempt.deadline, attempt.unchecked::addAll)
+                : calls.readingForDryRun(secrets.withPlaceholders(command), attempt.deadline, attempt::judged)
                         .thenApplyAsync(later -> basis, attempt.others);
         return accepted.thenApply(its -> {
             String full = new Room(allowed.limits().store()).refusal(command, its.stored());
@@ -258,7 +276,7 @@ public final class Writer {
                 ? secrets.encrypted(encoding.withBegunDurations(transaction), secrets.namesIn(attempt.write, basis), deadline)
                 : CompletableFuture.completedFuture(command);
         CompletableFuture<Outcome> applied = encrypted
-                .thenCompose(its -> calls.proposingOnce(its, deadline, attempt.unchecked::addAll));
+                .thenCompose(its -> calls.proposingOnce(its, deadline, attempt::judged));
         // The outcome arrives on the loop, which only has time for that of a plain write.
         boolean isPlain = attempt.write.kind() == Write.Kind.CHANGE && attempt.write.schedule().isNow();
         return applied.thenCompose(outcome -> isPlain && outcome instanceof Outcome.Applied
@@ -311,6 +329,16 @@ public final class Writer {
     /** What {@link Rule#NEXT_START} would find in {@code changes}, by the state of this node. May block. */
     public List<Violation> problemsOfNextStart(List<Change> changes) {
         return new StartAfterWrite(allowed.values()).problems(changes, false, allowed.encryption().clear(node.state()));
+    }
+
+    /** What {@link Rule#OTHER_APPLICATIONS} and {@link Rule#KNOWN_NAMES} would find, by the state of this node. */
+    public Uni<List<Violation>> problemsOfOtherApplications(Write write) {
+        Basis basis = basis(node.state());
+        return Uni.createFrom()
+                .completionStage(() -> ask(write.with(Write.Option.DRY_RUN), basis, calls.deadline(write.timeout())))
+                .invoke(verdicts -> new UsageRules(allowed, write, basis, verdicts).checkKnown())
+                .replaceWith(List.<Violation> of())
+                .onFailure(Refused.class).recoverWithItem(Refused::violations);
     }
 
     /** Ends the trials in progress, because the node is stopping. */

@@ -1,11 +1,13 @@
 package io.quarkiverse.raftconfig.write;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.Proposal;
 
@@ -16,30 +18,39 @@ import io.quarkiverse.raftconfig.state.Proposal;
  * @param proposal null unless the write waits for an approval; then the outcome has no results
  * @param rolledBack the changes of a rollback; null for other writes, and if the history no longer shows them
  * @param cancelled the plans that the write has ended
- * @param unchecked the other applications that could not be asked about the new values
+ * @param verdicts of the other applications
  */
 public record Written(Outcome outcome, @Nullable Proposal proposal, @Nullable List<PropertyChange> rolledBack,
-        List<PlannedChange> cancelled, List<String> unchecked) {
+        List<PlannedChange> cancelled, Verdicts verdicts) {
 
     static Written of(Outcome outcome) {
-        return new Written(outcome, null, null, List.of(), List.of());
+        return new Written(outcome, null, null, List.of(), Verdicts.NOT_ASKED);
     }
 
     static Written of(Proposal proposal, boolean repeated) {
         return new Written(new Outcome.Applied(proposal.revision(), true, List.of(), repeated), proposal, null, List.of(),
-                List.of());
+                Verdicts.NOT_ASKED);
     }
 
     static Written of(Outcome.RolledBack outcome, @Nullable List<PropertyChange> changes) {
-        return new Written(outcome, null, changes, List.of(), List.of());
+        return new Written(outcome, null, changes, List.of(), Verdicts.NOT_ASKED);
     }
 
     Written cancelling(List<PlannedChange> plans) {
-        return new Written(outcome, proposal, rolledBack, plans, unchecked);
+        return new Written(outcome, proposal, rolledBack, plans, verdicts);
     }
 
-    Written uncheckedBy(List<String> applications) {
-        return new Written(outcome, proposal, rolledBack, cancelled, applications);
+    Written with(Verdicts received) {
+        return new Written(outcome, proposal, rolledBack, cancelled, received);
+    }
+
+    /** Of the properties that it has changed, as far as they are still known. */
+    Stream<String> names() {
+        if (rolledBack != null) {
+            return rolledBack.stream().map(PropertyChange::name);
+        }
+        return outcome instanceof Outcome.Applied applied ? applied.results().stream().map(Outcome.Result::name)
+                : Stream.empty();
     }
 
     /** Of every write but a rollback and a restore. */

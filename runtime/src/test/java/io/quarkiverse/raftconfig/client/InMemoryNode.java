@@ -24,6 +24,9 @@ import io.quarkiverse.raftconfig.core.Membership;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.Role;
 import io.quarkiverse.raftconfig.core.StorageId;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Verdicts;
+import io.quarkiverse.raftconfig.node.trial.Applications;
 import io.quarkiverse.raftconfig.node.trial.Checked;
 import io.quarkiverse.raftconfig.ports.Identity;
 import io.quarkiverse.raftconfig.ports.NodeListener;
@@ -134,17 +137,22 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
-    public CompletionStage<Checked> check(Supplier<Transaction> values, boolean isDryRun, long timeoutMillis) {
+    public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
         return CompletableFuture.completedFuture(Checked.BY_NOBODY);
     }
 
     @Override
-    public CompletionStage<Checked> checkForFollower(Supplier<Transaction> values, boolean isDryRun, long timeoutMillis) {
-        return check(values, isDryRun, timeoutMillis);
+    public Applications applications() {
+        throw new UnsupportedOperationException();
     }
 
     @Override
-    public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<List<String>> unchecked) {
+    public CompletionStage<Checked> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+        return check(inquiry, isDryRun, timeoutMillis);
+    }
+
+    @Override
+    public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<Verdicts> verdicts) {
         proposals++;
         RequestFailure kind = failureOfNext == null ? failureOfProposals : failureOfNext;
         failureOfNext = null;
@@ -170,7 +178,7 @@ public final class InMemoryNode extends UnusedNode {
 
     @Override
     public CompletionStage<PublishedState> readForDryRun(StampedCommand write, long timeoutMillis,
-            Consumer<List<String>> unchecked) {
+            Consumer<Verdicts> verdicts) {
         return readLinearizable(timeoutMillis);
     }
 

@@ -199,7 +199,7 @@ class FollowingRulesTest {
                 .anySatisfy(frame -> assertThat(frame).isInstanceOf(Frame.Ask.class));
 
         // and when it is answered, then the caller has to wait until the follower shows it
-        Reply reply = new Reply.Written(new Place(OURS, 2), Bytes.EMPTY, List.of());
+        Reply reply = new Reply.Written(new Place(OURS, 2), Bytes.EMPTY, Verdicts.NOT_ASKED);
         assertThat(step(received(lastDialled, new Frame.Answer(1, reply))).answers()).isEmpty();
         write();
         assertThat(step(received(lastDialled, wholeState())).answers())

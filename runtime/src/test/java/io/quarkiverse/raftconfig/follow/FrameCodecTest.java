@@ -1,5 +1,16 @@
 package io.quarkiverse.raftconfig.follow;
 
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.state.Transaction.Change;
+import io.quarkiverse.raftconfig.usage.Description;
+import io.quarkiverse.raftconfig.usage.Effect;
+import io.quarkiverse.raftconfig.usage.FailedPlace;
+import io.quarkiverse.raftconfig.usage.Finding;
+import io.quarkiverse.raftconfig.usage.Usage;
+import io.quarkiverse.raftconfig.usage.Verdict;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -51,21 +62,21 @@ class FrameCodecTest {
                 + CLUSTER_HEX);
         golden.put(new Frame.Refer(List.of("a:1")), "00 01 06 0000000b 00000001 00000003 613a31");
         golden.put(new Frame.Part(true, BYTES), "00 01 07 00000007 01 00000002 0a0b");
-        golden.put(new Frame.Answer(8, new Reply.Written(PLACE, BYTES, List.of())),
+        golden.put(new Frame.Answer(8, new Reply.Written(PLACE, BYTES, Verdicts.NOT_ASKED)),
                 "00 01 08 00000027 0000000000000008 01 " + PLACE_HEX + " 00000002 0a0b");
-        golden.put(new Frame.Answer(8, new Reply.ReadAt(PLACE, List.of())),
+        golden.put(new Frame.Answer(8, new Reply.ReadAt(PLACE, Verdicts.NOT_ASKED)),
                 "00 01 08 00000021 0000000000000008 02 " + PLACE_HEX);
         golden.put(new Frame.Answer(8, new Reply.Awaited(3, 2, 1)),
                 "00 01 08 00000021 0000000000000008 03 0000000000000003 0000000000000002 0000000000000001");
         golden.put(new Frame.Answer(8, new Reply.Failed(Reply.QuestionFailure.REFUSED, "no")),
                 "00 01 08 00000010 0000000000000008 04 05 00000002 6e6f");
-        golden.put(new Frame.Ask(8, 9, new Question.Check(new Build("a", "bc"), BYTES)),
+        golden.put(new Frame.Ask(8, 9, new Question.Check(new Build("a", "bc"), BYTES, null)),
                 "00 01 04 00000022 0000000000000008 0000000000000009 04 00000001 61 00000002 6263 00000002 0a0b");
         golden.put(new Frame.Answer(8, new Reply.Checked(List.of(new Reply.Problem("a", "no")))),
                 "00 01 08 00000018 0000000000000008 05 00000001 00000001 61 00000002 6e6f");
-        golden.put(new Frame.Answer(8, new Reply.ReadAt(PLACE, List.of("a"))),
+        golden.put(new Frame.Answer(8, new Reply.ReadAt(PLACE, Verdicts.NOT_ASKED.alsoUnchecked(List.of("a")))),
                 "00 02 08 0000002a 0000000000000008 02 " + PLACE_HEX + " 00000001 00000001 61");
-        golden.put(new Frame.Answer(8, new Reply.Written(PLACE, BYTES, List.of("a"))),
+        golden.put(new Frame.Answer(8, new Reply.Written(PLACE, BYTES, Verdicts.NOT_ASKED.alsoUnchecked(List.of("a")))),
                 "00 02 08 00000030 0000000000000008 01 " + PLACE_HEX + " 00000002 0a0b 00000001 00000001 61");
         golden.put(new Frame.Pending(Outdated.of(List.of("a"))),
                 "00 01 0c 00000019 0000000000000001 00000001 00000001 61 0000000000000001");
@@ -87,6 +98,43 @@ class FrameCodecTest {
         golden.put(new Frame.Tried(8, Frame.Step.CALL, Tally.NOBODY.using(new Build("a", "bc"), Tally.Use.AT_WORK)),
                 "00 02 0b 00000051 0000000000000008 00 " + "0000000000000000 ".repeat(6) + "00000000 00000000 "
                         + "00000001 00000001 61 00000002 6263 02");
+        golden.putAll(goldenOfApplications());
+        return golden;
+    }
+
+    private static Map<Frame, String> goldenOfApplications() {
+        Build build = new Build("a", "bc", List.of("a", "p"));
+        FailedPlace failed = new FailedPlace("b", "no");
+        Usage usage = new Usage(Effect.RESTART, List.of("k"), List.of("i"), "y", new Usage.Shadow("X", "e", 300));
+        Verdict verdict = new Verdict(true, new TreeMap<>(Map.of("x", new Finding(usage, true, null, "u", false, List.of(failed)))));
+        Inquiry inquiry = new Inquiry(Inquiry.Topic.NEW_VALUES, 7, List.of(new Change("x", "1", Expectation.none())),
+                List.of(new Change("y", null, Expectation.none())), new TreeSet<>(List.of("x")), true, 6);
+        Description description = new Description(
+                List.of(new Description.Declared("x", "t", "a", true, Effect.LIVE, "b", false, true, List.of("c"), List.of("v"))),
+                List.of(new Description.Mapping("p", "m")));
+        Map<Frame, String> golden = new LinkedHashMap<>();
+        golden.put(new Frame.Ask(8, 9, new Question.Check(build, BYTES, inquiry)),
+"00 02 04 0000005a "
+ + "0000000000000008 0000000000000009 04 00000001 61 00000006 626320612c70 00000002 0a0b "
+ + "04 0000000000000007 00000001 00000001 78 01 00000001 31 00000001 00000001 79 00 "
+ + "00000001 00000001 78 01 0000000000000006 ");
+        golden.put(new Frame.Answer(8, new Reply.Checked(List.of(), verdict, description)),
+"00 02 08 00000094 "
+ + "0000000000000008 05 00000000 "
+ + "01 00000001 00000001 78 01 00000001 00000001 6b 00000001 00000001 69 01 00000001 79 "
+ + "01 00000001 58 00000001 65 0000012c 01 00 01 00000001 75 00 00000001 00000001 62 00000002 6e6f "
+ + "01 00000001 00000001 78 00000001 74 00000001 61 01 00 00000001 62 00 01 "
+ + "00000001 00000001 63 00000001 00000001 76 00000001 00000001 70 00000001 6d ");
+        golden.put(new Frame.Answer(8, new Reply.ReadAt(PLACE, new Verdicts(List.of(), List.of("a"), new TreeMap<>(Map.of(build, Verdict.NONE))))),
+"00 03 08 00000046 "
+ + "0000000000000008 02 "
+ + PLACE_HEX
+ + "00000000 00000001 00000001 61 00000001 00000001 61 00000006 626320612c70 00 00000000 ");
+        golden.put(Frame.Census.of(build, Instances.one("n", 7, List.of("x"), List.of(failed))),
+"00 01 0d 0000005c "
+ + "00000001 00000001 61 00000006 626320612c70 0000000000000001 0000000000000007 "
+ + "0000000000000001 00000001 00000001 78 0000000000000001 00000001 00000001 6e "
+ + "00000001 00000001 62 00000002 6e6f 0000000000000001 ");
         return golden;
     }
 

@@ -97,12 +97,12 @@ final class Member extends Node {
                 Outcome outcome = tree.truth.apply(command, tree.now());
                 tree.committed();
                 Place place = new Place(its.id, its.newest().revision());
-                answer(ask.ticket(), new Reply.Written(place, Bytes.wrap(OutcomeCodec.encode(outcome)), List.of()));
+                answer(ask.ticket(), new Reply.Written(place, Bytes.wrap(OutcomeCodec.encode(outcome)), Verdicts.NOT_ASKED));
             } else if (question instanceof Question.Read read) {
                 if (read.command() != null) {
                     tree.count("dry runs");
                 }
-                answer(ask.ticket(), new Reply.ReadAt(new Place(its.id, its.newest().revision()), List.of()));
+                answer(ask.ticket(), new Reply.ReadAt(new Place(its.id, its.newest().revision()), Verdicts.NOT_ASKED));
             }
         });
     }

@@ -73,7 +73,7 @@ abstract class Node {
     /** Asks an instance of this build, which follows this node. */
     final void check(Build build, Consumer<Reply> caller) {
         long id = ++lastQuestion;
-        long link = serving.ask(id, 1_000, new Question.Check(build, Bytes.EMPTY));
+        long link = serving.ask(id, 1_000, new Question.Check(build, Bytes.EMPTY, null));
         if (link == Ticket.OWN) {
             caller.accept(new Reply.Failed(Reply.QuestionFailure.NO_LEADER, "no such build"));
         } else {

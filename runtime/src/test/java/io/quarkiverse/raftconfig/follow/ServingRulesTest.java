@@ -121,7 +121,7 @@ class ServingRulesTest {
         report(2, new Below(1, 0));
 
         // when the application is asked, then the other one gets the question
-        assertThat(serving.ask(1, 1_000, new Question.Check(orders, Bytes.EMPTY))).isEqualTo(2);
+        assertThat(serving.ask(1, 1_000, new Question.Check(orders, Bytes.EMPTY, null))).isEqualTo(2);
     }
 
     @Test
@@ -133,7 +133,7 @@ class ServingRulesTest {
         serving.received(now, 1, new Frame.Builds(builds("a", 400)), true);
 
         assertThat(Build.announced(serving.builds(), own)).hasSize(401).contains(own).doesNotContain(Build.UNKNOWN);
-        assertThat(serving.ask(1, 1_000, new Question.Check(new Build("a399", "1"), Bytes.EMPTY))).isEqualTo(1);
+        assertThat(serving.ask(1, 1_000, new Question.Check(new Build("a399", "1"), Bytes.EMPTY, null))).isEqualTo(1);
     }
 
     @Test

@@ -16,10 +16,11 @@ import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.follow.Below;
 import io.quarkiverse.raftconfig.follow.Build;
+import io.quarkiverse.raftconfig.follow.Inquiry;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
-import io.quarkiverse.raftconfig.node.trial.Application;
 import io.quarkiverse.raftconfig.node.trial.Checked;
+import io.quarkiverse.raftconfig.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.node.trial.Followers;
 import io.quarkiverse.raftconfig.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.state.Transaction;
@@ -67,7 +68,7 @@ class FollowersOfMembersTest {
 
         // then each of the others asks one instance of both
         Checked checked = check(members.get(0));
-        assertThat(checked.unchecked()).isEmpty();
+        assertThat(checked.verdicts().unchecked()).isEmpty();
         assertThat(checked.violations()).extracting(Violation::message).containsExactly(
                 "can't be used by the application orders: it is asked as a follower",
                 "can't be used by the application shop: it is asked as a member");
@@ -81,7 +82,7 @@ class FollowersOfMembersTest {
         // when it comes back, but its application has not started yet, then this is reported
         cluster.start(members.get(2));
         cluster.time().passMillis(5_000);
-        assertThat(check(members.get(0))).isEqualTo(new Checked(List.of(), List.of("unknown")));
+        assertThat(check(members.get(0))).isEqualTo(new Checked(List.of(), Verdicts.OF_NOBODY.alsoUnchecked(List.of("unknown"))));
     }
 
     @Test
@@ -95,7 +96,7 @@ class FollowersOfMembersTest {
         cluster.with(its -> TestSettings.with(its, new MembershipSettings(true, List.of("n1:7420"), null, 3, 0, 0)));
         cluster.startJoiner(joiner);
         cluster.time().passMillis(10_000);
-        assertThat(check(members.get(0)).unchecked()).containsExactly("unknown");
+        assertThat(check(members.get(0)).verdicts().unchecked()).containsExactly("unknown");
         runs(joiner, build);
         cluster.time().passMillis(100);
 
@@ -130,24 +131,26 @@ class FollowersOfMembersTest {
         // when two writes wait for them
         RaftNode node = cluster.node(members.get(0));
         Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
-        List<CompletionStage<Checked>> checks = List.of(node.check(() -> values, false, 5_000),
-                node.check(() -> values, false, 5_000));
+        List<CompletionStage<Checked>> checks = List.of(
+                node.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000),
+                node.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000));
         cluster.time().passMillis(100);
 
         // then a read is answered
         assertThat(asked).isNotEmpty();
         assertThat(node.readsInProgress()).isZero();
         cluster.get(node.readLinearizable(500));
-        checks.forEach(check -> assertThat(cluster.get(check).unchecked()).hasSize(1_023));
+        checks.forEach(check -> assertThat(cluster.get(check).verdicts().unchecked()).hasSize(1_023));
     }
 
     private Checked check(NodeId through) {
         Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
-        return cluster.get(cluster.node(through).check(() -> values, false, 5_000));
+        return cluster
+                .get(cluster.node(through).check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000));
     }
 
     private void runs(NodeId member, Build build) {
-        cluster.node(member).runs(new Application() {
+        cluster.node(member).runs(new CheckingValues() {
             @Override
             public Build build() {
                 return build;

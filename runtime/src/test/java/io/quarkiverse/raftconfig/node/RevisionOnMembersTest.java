@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.core.Message;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.follow.Build;
-import io.quarkiverse.raftconfig.node.trial.Application;
+import io.quarkiverse.raftconfig.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.state.Transaction;
 
@@ -101,7 +101,7 @@ class RevisionOnMembersTest {
         assertThat(cluster.get(cluster.node(writer).awaitOnMembers(1, 1_000))).containsOnlyKeys(leader, other);
     }
 
-    private record WithBeans(CompletableFuture<List<RejectedValues>> beans) implements Application {
+    private record WithBeans(CompletableFuture<List<RejectedValues>> beans) implements CheckingValues {
         @Override
         public Build build() {
             return new Build("shop", "1");

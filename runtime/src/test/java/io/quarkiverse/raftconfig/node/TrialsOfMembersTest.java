@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Frame;
-import io.quarkiverse.raftconfig.node.trial.Application;
+import io.quarkiverse.raftconfig.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.state.CommandCodec;
 import io.quarkiverse.raftconfig.state.Transaction;
@@ -127,7 +127,7 @@ class TrialsOfMembersTest {
         return apps.stream().anyMatch(it -> it.tries);
     }
 
-    private final class App implements Application {
+    private final class App implements CheckingValues {
         private final NodeId node;
         private boolean tries;
         private long sinceMillis;

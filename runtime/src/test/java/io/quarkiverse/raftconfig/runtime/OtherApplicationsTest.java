@@ -34,9 +34,10 @@ import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.client.TestWrites;
 import io.quarkiverse.raftconfig.follow.Build;
+import io.quarkiverse.raftconfig.follow.Instances;
 import io.quarkiverse.raftconfig.follow.Outdated;
 import io.quarkiverse.raftconfig.log.Logged;
-import io.quarkiverse.raftconfig.node.trial.Application;
+import io.quarkiverse.raftconfig.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.settings.TestSettings;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.wire.tls.FollowToken;
@@ -104,14 +105,14 @@ class OtherApplicationsTest {
         RunningNode far = follow(port, Map.of("follow-token", FollowToken.of(SECRET).text()));
 
         // when both use old values, then the member counts them by name
-        near.node().usesOldValuesOf(Set.of("a"));
-        far.node().usesOldValuesOf(Set.of("a", "b"));
+        near.node().reportCondition(Instances.one("near", 0, Set.of("a"), List.of()));
+        far.node().reportCondition(Instances.one("far", 0, Set.of("a", "b"), List.of()));
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(member.node().followers().outdated())
                 .isEqualTo(new Outdated(2, new TreeMap<>(Map.of("a", 2L, "b", 1L)))));
         await().atMost(ONE_MINUTE).until(member.node()::mayMeetOtherBuilds);
 
         // when one has the new value and the other stops, then none is left
-        near.node().usesOldValuesOf(Set.of());
+        near.node().reportCondition(Instances.one("near", 0, Set.of(), List.of()));
         nodes.remove(far);
         far.close();
         await().atMost(ONE_MINUTE).until(() -> member.node().followers().outdated().equals(Outdated.NONE));
@@ -237,7 +238,7 @@ class OtherApplicationsTest {
     }
 
     private void runs(RunningNode node, String name, Function<Transaction, CompletionStage<List<Violation>>> problems) {
-        node.node().runs(new Application() {
+        node.node().runs(new CheckingValues() {
             @Override
             public Build build() {
                 return new Build(name, "1");
@@ -263,7 +264,7 @@ class OtherApplicationsTest {
         Transaction transaction = new Transaction("test", null, null,
                 List.of(new Transaction.Change(name, value, Expectation.none())));
         unchecked.addAll(client.write(TestWrites.change(transaction, TIMEOUT).with(Write.Option.DRY_RUN, isDryRun)).await()
-                .indefinitely().unchecked());
+                .indefinitely().verdicts().unchecked());
     }
 
     private RunningNode follow(int port, Map<String, String> settings) {

@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Frame;
 import io.quarkiverse.raftconfig.node.Cluster;
-import io.quarkiverse.raftconfig.node.trial.Application;
+import io.quarkiverse.raftconfig.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.settings.TestSettings;
 import io.quarkiverse.raftconfig.state.CommandCodec;
@@ -148,7 +148,7 @@ class TrialsOfFollowersTest {
         }
     }
 
-    private final class App implements Application {
+    private final class App implements CheckingValues {
         private final String name;
         private final RunningNode node;
         private volatile boolean tries;

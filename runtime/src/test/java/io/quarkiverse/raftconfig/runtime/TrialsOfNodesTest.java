@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Frame;
 import io.quarkiverse.raftconfig.node.RaftNode;
-import io.quarkiverse.raftconfig.node.trial.Application;
+import io.quarkiverse.raftconfig.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.state.CommandCodec;
 import io.quarkiverse.raftconfig.state.Transaction;
@@ -66,7 +66,7 @@ class TrialsOfNodesTest {
                 }));
     }
 
-    private static final class App implements Application {
+    private static final class App implements CheckingValues {
         private final String node;
         private volatile boolean tries;
 

@@ -8,6 +8,8 @@ import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.usage.Effect;
+
 /** The text that a build leaves, and what is read from it. */
 class SchemaTextTest {
     private static final MappingRoot SELLER = new MappingRoot("seller", "acme.Seller");

@@ -9,12 +9,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.name.NameRules;
-import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.Keepers;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Readers;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.state.ClearState;
+import io.quarkiverse.raftconfig.usage.Effect;
 import io.smallrye.config.FallbackConfigSourceInterceptor;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;

@@ -1,5 +1,9 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.schema.Usages;
+
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.lang.reflect.Field;
@@ -135,14 +139,18 @@ public final class WiredNode {
         OldValues oldValues = new OldValues(schema, uses, keepers, reads.reads(), imagined, shown::now);
         uses.startHasEnded(loop::execute);
         NextStart start = new NextStart(schema, uses, imagined, values, ConfigValidator.EMPTY);
-        client = new ConfigClient(node, new WriteRules(WriteLimits.DEFAULTS, new Declared(values, start), encryption),
+        ApplicationChecks checks = new ApplicationChecks(schema, uses, values, start, node::isProfileOfAnother, false);
+        Usages usages = new Usages(schema, uses, oldValues, new Shadows(config, source), names);
+        Build build = new Build(deployment.name(), schema.fingerprint(), List.of(PROFILE));
+        client = new ConfigClient(node, new WriteRules(WriteLimits.DEFAULTS, checks, encryption),
                 new OnLoop(loop::execute), 100);
-        api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), schema, values, uses, oldValues,
-                parts, new Shadows(config, source), WatchTimes.DEFAULTS,
+        api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), usages, values, build, parts, WatchTimes.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true), new DiskSpace(null),
                 new ExtensionVersion("test"));
-        node.runs(new InTrials(new ApplicationHere(new Build(deployment.name(), schema.fingerprint()), uses, Set.of(PROFILE),
-                names, shown, parts, null), schema, values, config));
+        InquiryAnswers answers = new InquiryAnswers(node, encryption, parts,
+                inquiry -> new InquiryChecks(inquiry, checks, usages, build.profiles(), false), loop::execute,
+                (delay, task) -> loop.schedule(delay.toMillis(), task));
+        node.runs(new InTrials(new ApplicationHere(build, uses, answers, CompletableFuture::new, shown, parts, null), schema, values, config));
         makePlannedChanges();
     }
 
@@ -231,23 +239,6 @@ public final class WiredNode {
         }
     }
 
-    private record Declared(DeclaredValues values, NextStart start) implements ValueRules {
-        @Override
-        public List<String> problems(String name, String value) {
-            return values.problems(name, value);
-        }
-
-        @Override
-        public boolean mayPreventNextStart(Transaction.Change change) {
-            return start.mayDependOn(change);
-        }
-
-        @Override
-        public List<Violation> problemsOfNextStart(List<Transaction.Change> changes, ImaginedState before) {
-            return start.problems(changes, before);
-        }
-    }
-
     private record OnLoop(Executor others) implements CallingThread {
         @Override
         public boolean mayBlock() {
@@ -283,11 +274,8 @@ public final class WiredNode {
         }
 
         @Override
-        public CompletionStage<List<Violation>> problems(Transaction write) {
-            return CompletableFuture.completedFuture(write.changes().stream().filter(here::reads)
-                    .flatMap(it -> values.problemsWhereDeclared(it.name(), String.valueOf(it.value())).stream()
-                            .map(problem -> new Violation(it.name(), problem)))
-                    .toList());
+        public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+return here.judge(inquiry, timeoutMillis);
         }
 
         @Override

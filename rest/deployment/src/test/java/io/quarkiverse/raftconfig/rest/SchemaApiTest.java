@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest;
 
+import io.quarkiverse.raftconfig.follow.Inquiry;
+
 import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.when;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -116,8 +118,8 @@ class SchemaApiTest {
 
         // when a follower wants to write them, then the application rejects those that it reads and can't use
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(((RaftNode) node)
-                .checkForFollower(() -> new Transaction("", null, null, changes), true, 5_000).toCompletableFuture().get())
-                .satisfies(checked -> assertThat(checked.unchecked()).isEmpty())
+                .checkForFollower(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, changes), true, 5_000).toCompletableFuture().get())
+                .satisfies(checked -> assertThat(checked.verdicts().unchecked()).isEmpty())
                 .satisfies(checked -> assertThat(checked.violations()).extracting(Refused.Violation::name)
                         .containsExactlyInAnyOrder("prices.count", "%test.prices.percent")));
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.core.Bytes;
+import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.ports.PeerRequest;
 import io.quarkiverse.raftconfig.rest.Route.Access;
@@ -36,9 +37,7 @@ import io.quarkiverse.raftconfig.rest.spring.SpringReads;
 import io.quarkiverse.raftconfig.rest.spring.SpringReads.Address;
 import io.quarkiverse.raftconfig.rest.stream.WatchReads;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.schema.OldValues;
-import io.quarkiverse.raftconfig.schema.PropertyUses;
-import io.quarkiverse.raftconfig.schema.Schema;
+import io.quarkiverse.raftconfig.schema.Usages;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.smallrye.mutiny.Uni;
@@ -64,16 +63,17 @@ public class ApiResource {
     private final StatusReads status;
     private final CallerReads callers;
     private final SchemaReads schema;
+    private final ApplicationList applicationList;
+    private final ApplicationReads applications;
     private final EffectiveReads effective;
     private final Backups backups;
     private final Members members;
     private final ClusterOperations operations;
 
-    public ApiResource(Node node, ConfigClient client, Responses responses, Schema declared, DeclaredValues values,
-            PropertyUses uses, OldValues oldValues, LiveParts parts, Shadows shadows, WatchTimes times,
-            ConsoleSettings settings, DiskSpace disk,
-            ExtensionVersion version) {
-        WriteResponses writeResponses = new WriteResponses(node, client, uses, oldValues, shadows);
+    public ApiResource(Node node, ConfigClient client, Responses responses, Usages usages, DeclaredValues values, Build build,
+            LiveParts parts, WatchTimes times, ConsoleSettings settings, DiskSpace disk, ExtensionVersion version) {
+        Shadows shadows = usages.shadows();
+        WriteResponses writeResponses = new WriteResponses(node, client, usages, build);
         this.responder = new Responder(responses);
         this.reads = new PropertyReads(client);
         this.writes = new PropertyWrites(client, writeResponses);
@@ -81,14 +81,16 @@ public class ApiResource {
         this.plans = new PlanOperations(writeResponses, client);
         this.proposals = new Proposals(responses, writeResponses, client, node);
         this.history = new HistoryReads(responses, client);
-        this.files = new PropertyFiles(responses, writeResponses, client, shadows, uses);
+        this.files = new PropertyFiles(responses, writeResponses, client, shadows, usages.uses());
         this.watches = new WatchReads(responses, client, times);
         this.spring = new SpringReads(responses, client, shadows);
-        this.status = new StatusReads(node, declared, oldValues, parts, client, version, disk, settings);
+        this.status = new StatusReads(node, usages.schema(), usages.oldValues(), parts, client, version, disk, settings);
         this.callers = new CallerReads();
-        this.schema = new SchemaReads(client, declared, values, uses);
-        this.effective = new EffectiveReads(node, client, uses, oldValues, parts, shadows,
-                new OtherValues(declared, shadows, client, settings));
+        this.schema = new SchemaReads(usages, values);
+        this.applicationList = new ApplicationList(node);
+        this.applications = new ApplicationReads(node, usages.names());
+        this.effective = new EffectiveReads(node, client, usages, parts,
+                new OtherValues(usages.schema(), shadows, client, settings));
         this.backups = new Backups(responses, client, writeResponses);
         this.members = new Members(node);
         this.operations = new ClusterOperations(node, client);
@@ -329,6 +331,27 @@ public class ApiResource {
     @Access(right = Right.READ)
     public Uni<Response> effective(String id, UriInfo uri, HttpHeaders headers, RoutingContext context) {
         return responder.json(new Call(uri, headers, context), call -> effective.read(call, id));
+    }
+
+    @GET
+    @Path("applications")
+    @Access(right = Right.READ)
+    public Uni<Response> applications(UriInfo uri, HttpHeaders headers, RoutingContext context) {
+        return responder.json(new Call(uri, headers, context), applicationList::read);
+    }
+
+    @GET
+    @Path("applications/{application}/schema")
+    @Access(right = Right.READ)
+    public Uni<Response> schemaOf(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
+        return responder.json(new Call(uri, headers, context), call -> applications.schema(call, application));
+    }
+
+    @GET
+    @Path("applications/{application}/effective")
+    @Access(right = Right.READ)
+    public Uni<Response> effectiveOf(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
+        return responder.json(new Call(uri, headers, context), call -> applications.effective(call, application));
     }
 
     @GET

@@ -30,14 +30,15 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.schema.Effect;
 import io.quarkiverse.raftconfig.schema.OldValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
+import io.quarkiverse.raftconfig.schema.Usages;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.VisibleState;
+import io.quarkiverse.raftconfig.usage.Effect;
 import io.smallrye.mutiny.Uni;
 
 /**
@@ -51,20 +52,21 @@ final class EffectiveReads {
 
     private final Node node;
     private final NameRules names;
+    private final Usages usages;
     private final PropertyUses uses;
     private final OldValues oldValues;
     private final LiveParts parts;
     private final Shadows shadows;
     private final OtherValues others;
 
-    EffectiveReads(Node node, ConfigClient client, PropertyUses uses, OldValues oldValues, LiveParts parts, Shadows shadows,
-            OtherValues others) {
+    EffectiveReads(Node node, ConfigClient client, Usages usages, LiveParts parts, OtherValues others) {
         this.node = node;
         this.names = client.rules().names();
-        this.uses = uses;
-        this.oldValues = oldValues;
+        this.usages = usages;
+        this.uses = usages.uses();
+        this.oldValues = usages.oldValues();
         this.parts = parts;
-        this.shadows = shadows;
+        this.shadows = usages.shadows();
         this.others = others;
     }
 
@@ -138,7 +140,7 @@ final class EffectiveReads {
         Shadows.Winner winner = shadows.winner(property, Name.of(name).withoutProfile());
         boolean tried = shadows.isTried(name);
         boolean effective = !tried && shadows.sees(property, winner);
-        ObjectNode view = EffectViews.add(Views.property(property, names), name, uses)
+        ObjectNode view = EffectViews.add(Views.property(property, names), usages.of(name), uses.isOfInactiveProfile(name))
                 .put("effective", effective)
                 .put("protected", names.isProtected(name));
         if (effective && addRejections(view, name, stale)) {

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.rest;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,13 +52,13 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
 
     /**
      * @param now the properties of the store
-     * @param untried why a change needs a trial; null if it needs none
+     * @param obstacle why a valid change can't be made, such as a missing trial; null if it can
      * @param drifted returns the names of those differences that the import leaves as they are
      * @throws Problem if some properties can't be stored, and the client has not asked to skip them
      * @throws LimitExceeded in the same case, if a name or value is too large
      */
     static FileChanges of(PropertyFiles.Import file, ConfigTable now, WriteRules rules,
-            Function<Change, @Nullable String> untried, Function<List<Change>, Set<String>> drifted) {
+            Function<Change, @Nullable String> obstacle, Function<List<Change>, Set<String>> drifted) {
         FileSecrets secrets = new FileSecrets(now, rules.names());
         SortedMap<String, @Nullable String> values = secrets.withoutPlaceholders(file.values());
         ImportOptions options = file.options();
@@ -84,11 +85,11 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         for (Change change : differences) {
             String value = change.value();
             if (value == null) {
-                add(change, untried.apply(change), removals, refused);
+                add(change, obstacle.apply(change), removals, refused);
             } else if (!parts.contains(change.name())) {
                 String problem = rights.needAdminFor(change.name()) ? FOR_ADMINS
                         : secrets.isEncrypted(change.name(), value) ? FileSecrets.ENCRYPTED : rules.problem(change);
-                add(change, problem == null ? untried.apply(change) : problem, changes, refused);
+                add(change, problem == null ? obstacle.apply(change) : problem, changes, refused);
             }
         }
         parts.forEach(it -> refused.put(removal(it), PART_OF_TEXT));
@@ -171,6 +172,26 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
             problems = writer.problemsOfNextStart(whole);
         }
         return new FileChanges(whole, reasons);
+    }
+
+    /** By name, why a change must be left out because of the {@code problems} that another application has found. */
+    Map<String, String> causesOf(List<Violation> problems) {
+        Map<String, String> reasons = new HashMap<>();
+        for (Violation problem : problems) {
+            if (changes.stream().anyMatch(it -> it.name().equals(problem.name()))) {
+                reasons.put(problem.name(), problem.message());
+                continue;
+            }
+            String part = Name.of(problem.name()).withoutProfile();
+            while (!part.isEmpty() && below(part, changes).isEmpty()) {
+                part = Name.of(part).around();
+            }
+            if (!part.isEmpty()) {
+                below(part, changes).forEach(it -> reasons.putIfAbsent(it.name(),
+                        "belongs together with " + problem.name() + ", which " + problem.message()));
+            }
+        }
+        return reasons;
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,9 +38,12 @@ import io.quarkiverse.raftconfig.write.WriteRules;
 record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges found, List<Change> confirmed,
         @Nullable String comment, List<Drift> drift, List<String> missingSecrets) {
 
-    /** @param revision of {@code state} that the file is based on */
+    /**
+     * @param revision of {@code state} that the file is based on
+     * @param rejected by name, why another application rejects a change
+     */
     static ImportDraft of(PropertyFiles.Import file, VisibleState state, long revision, ConfigClient client,
-            PropertyUses uses) {
+            PropertyUses uses, Map<String, String> rejected) {
         ImportOptions options = file.options();
         WriteRules rules = client.rules();
         // As in an export, so temporary values count as different only if the file changes what stays after them.
@@ -50,7 +54,9 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
 
         boolean overwrites = !options.keepsDrift() && options.guards().source() == null;
         List<Drift> kept = new ArrayList<>();
-        FileChanges possible = FileChanges.of(file, table, rules, untried(file, state, rules), differences -> {
+        Function<Change, @Nullable String> untried = untried(file, state, rules);
+        Function<Change, @Nullable String> obstacle = it -> rejected.getOrDefault(it.name(), untried.apply(it));
+        FileChanges possible = FileChanges.of(file, table, rules, obstacle, differences -> {
             if (marks != null && !overwrites) {
                 // The caller can't change the others, and may have no right to read who has.
                 kept.addAll(new DriftSearch(marks).overwrittenBy(

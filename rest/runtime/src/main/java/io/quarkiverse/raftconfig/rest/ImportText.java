@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.Response;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
@@ -58,6 +59,7 @@ final class ImportText {
         text.add("Changed by others", body.path("drift"), ImportText::drift);
         text.add("Secrets that the store lacks", body.path("missingSecrets"), it -> "! " + it.asText());
         text.add("Applications that could not check the values", body.path("unchecked"), it -> "! " + it.asText());
+        text.add("Applications that could not make all checks", body.path("partlyChecked"), it -> "! " + it.asText());
         text.add("Changes", changes, ImportText::change);
         text.add("Left out", body.path("skipped"), it -> "! " + it.path("name").asText() + " " + it.path("reason").asText());
         text.add("Same value, written again to record the source", body.path("confirmed"), it -> "= " + it.asText());
@@ -101,8 +103,12 @@ final class ImportText {
             boolean isPartly = effect.equals("live") && change.has("keptBy");
             notes.add(effect.equals("restart") ? "after a restart" : isPartly ? "live, in part after a restart" : effect);
         }
+        List<String> users = change.path("usedBy").findValuesAsText("application").stream().distinct().toList();
+        if (users.size() > 1) {
+            notes.add("used by " + PropertyName.shortened(users, application -> application));
+        }
         if (change.has("shadowedBy")) {
-            notes.add("overridden on this node");
+            notes.add("overridden by another source");
         }
         if (change.has("didYouMean")) {
             notes.add("did you mean " + change.path("didYouMean").asText() + "?");

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -202,9 +203,32 @@ final class PropertyFiles {
         if (seen >= 0 && !state.reaches(seen)) {
             return repeated(file, request, state);
         }
+        return draft(file, state, seen < 0 ? state.revision() : seen, Map.of()).flatMap(this::write);
+    }
+
+    /**
+     * With {@code skip=refused}, the file of an application also loses what that application rejects. That can break other
+     * properties, so it is asked until it accepts the rest.
+     *
+     * @param rejected the reasons so far, by name
+     */
+    private Uni<ImportDraft> draft(Import file, VisibleState state, long revision, Map<String, String> rejected) {
+        WriteRequest request = file.request();
         ImportDraft draft = request.caller().auditRejection(
                 "import " + PropertyName.shortened(file.values().keySet(), name -> name), request.isDryRun(),
-                () -> ImportDraft.of(file, state, seen < 0 ? state.revision() : seen, client, uses));
+                () -> ImportDraft.of(file, state, revision, client, uses, rejected));
+        if (!file.options().skipsRefused() || file.options().application().application() == null) {
+            return Uni.createFrom().item(draft);
+        }
+        return client.writer().problemsOfOtherApplications(draft.write()).flatMap(problems -> {
+            Map<String, String> more = draft.found().causesOf(problems);
+            more.putAll(rejected);
+            return more.size() == rejected.size() ? Uni.createFrom().item(draft) : draft(file, state, revision, more);
+        });
+    }
+
+    private Uni<ResponseBuilder> write(ImportDraft draft) {
+        Import file = draft.file();
         FileChanges found = draft.found();
         return client.write(draft.write().with(Write.Option.AFTER_READ))
                 .onFailure(it -> it instanceof Refused && !file.options().skipsRefused()
@@ -247,7 +271,7 @@ final class PropertyFiles {
             }
             writeResponses.addChanges(view, outcome.results().stream().filter(it -> !confirmed.contains(it.name()))
                     .map(it -> new PropertyChange(it.name(), draft.before().get(it.name()).orElse(null), it.property()))
-                    .toList());
+                    .toList(), written.verdicts());
         }
         return writeResponses.response(request, written, 200, outcome.revision(), view);
     }

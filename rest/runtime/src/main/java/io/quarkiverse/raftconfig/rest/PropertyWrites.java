@@ -148,7 +148,7 @@ final class PropertyWrites {
         Outcome.Applied outcome = written.applied();
         Outcome.Result result = outcome.results().get(0);
         return writeResponses.response(request, written, result.existed() ? 200 : 201, outcome.revision(),
-                writeResponses.result(request, outcome));
+                writeResponses.result(request, written));
     }
 
     private Uni<ResponseBuilder> removed(Written written, WriteRequest request) {
@@ -159,7 +159,7 @@ final class PropertyWrites {
         }
         // A removed property has no ETag.
         return writeResponses
-                .response(request, written, 200, outcome.revision(), writeResponses.result(request, outcome))
+                .response(request, written, 200, outcome.revision(), writeResponses.result(request, written))
                 .map(response -> response.header("ETag", null));
     }
 }

@@ -61,7 +61,7 @@ final class Rollbacks {
         Outcome.RolledBack outcome = written.rollback();
         ObjectNode view = Json.object().put("revision", outcome.revision()).put("toRevision", toRevision);
         if (written.rolledBack() != null) {
-            writeResponses.addChanges(view, written.rolledBack());
+            writeResponses.addChanges(view, written.rolledBack(), written.verdicts());
         }
         return writeResponses.response(request, written, outcome.changed() ? 201 : 200, outcome.revision(), view);
     }

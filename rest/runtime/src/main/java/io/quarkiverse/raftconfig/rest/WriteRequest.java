@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.write.Write;
  *
  * @param skipsApproval whether an administrator leaves out the approval that {@code names.approval} requires
  * @param skipsTrial whether an administrator leaves out the trial that {@code names.trial} requires
+ * @param acceptsUnknown whether to store own names of another application that it does not know
  * @param awaitsMembers whether to wait for the members, and report which ones have applied the write
  * @param comment why the change is made, unless the body says it
  * @param trial of the new values; null to write them at once
@@ -33,22 +34,23 @@ import io.quarkiverse.raftconfig.write.Write;
  * @param isForNew whether the write is only for a property that does not exist ({@code If-None-Match: *})
  */
 record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, boolean skipsApproval, boolean skipsTrial,
+        boolean acceptsUnknown,
         @Nullable String comment, Timeout timeout, @Nullable TrialReport trial, Schedule schedule, @Nullable Long ifMatch,
         boolean isForNew, @Nullable String idempotencyKey) {
 
     /** The parameters of a write whose new values instances can try first. */
-    static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "trial" };
+    static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "unknown", "trial" };
     /** Those of an import, which can also answer in plain text. */
-    static final String[] IMPORT = { "dryRun", "await", "approval", "comment", "trial", "text" };
+    static final String[] IMPORT = { "dryRun", "await", "approval", "comment", "unknown", "trial", "text" };
     /** The parameters of a write that can also begin and end later. */
-    static final String[] PLANNABLE = { "dryRun", "await", "approval", "comment", "trial", "at" };
+    static final String[] PLANNABLE = { "dryRun", "await", "approval", "comment", "unknown", "trial", "at" };
 
     private static final long ANY = -1;
     private static final Pattern IDEMPOTENCY_KEY = Pattern.compile("[ -~]{1,255}");
 
     /** A dry run without conditions. */
     static WriteRequest rehearsal() {
-        return new WriteRequest(new Caller("", Rights.ALL, null), true, false, false, false, null,
+        return new WriteRequest(new Caller("", Rights.ALL, null), true, false, false, false, false, null,
                 new Timeout(Timeout.DEFAULT, System.nanoTime()), null, Schedule.NOW, null, false, null);
     }
 
@@ -72,6 +74,7 @@ record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, bool
         return new WriteRequest(Caller.of(call), isDryRun, its.contains("await") && call.oneOf("await", "applied") != null,
                 its.contains("approval") && call.oneOf("approval", "none") != null,
                 its.contains("trial") && "none".equals(call.get("trial")),
+                its.contains("unknown") && call.oneOf("unknown", "accept") != null,
                 its.contains("comment") ? checks.comment(call.get("comment")) : null, call.timeout(), trial,
                 its.contains("at") ? schedule(call, trial) : Schedule.NOW, ifMatch, noneMatch != null,
                 // Different callers can use the same key without a conflict.
@@ -116,7 +119,8 @@ record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, bool
 
     /** The same request, with the trial and the times of a proposal that it approves. */
     WriteRequest with(@Nullable TrialReport itsTrial, Schedule itsSchedule) {
-        return new WriteRequest(caller, isDryRun, awaitsMembers, skipsApproval, skipsTrial, comment, timeout, itsTrial,
+        return new WriteRequest(caller, isDryRun, awaitsMembers, skipsApproval, skipsTrial, acceptsUnknown, comment, timeout,
+                itsTrial,
                 itsSchedule, ifMatch, isForNew, idempotencyKey);
     }
 
@@ -126,6 +130,7 @@ record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, bool
                 .tried(trial == null ? null : trial.trial())
                 .with(Write.Option.DRY_RUN, isDryRun)
                 .with(Write.Option.WITHOUT_TRIAL, skipsTrial)
+                .with(Write.Option.ACCEPTS_UNKNOWN, acceptsUnknown)
                 .with(Write.Option.WITHOUT_APPROVAL, skipsApproval)
                 .with(Write.Option.UNCONDITIONAL, ifMatch == null && !isForNew);
     }

@@ -22,7 +22,9 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.ReplicaId;
+import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.node.Cluster;
@@ -36,8 +38,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.schema.OldValues;
-import io.quarkiverse.raftconfig.schema.PropertyUses;
+import io.quarkiverse.raftconfig.schema.Usages;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.Proposal;
@@ -47,8 +48,8 @@ import io.quarkiverse.raftconfig.write.Written;
 import io.smallrye.mutiny.Uni;
 
 /**
- * Builds the responses to writes. They show when the application uses each change, what overrides the property on this node,
- * which other applications could not check the values and, with {@code await=applied}, which members use the write.
+ * Builds the responses to writes. They show which applications use each change and when, what overrides the property,
+ * which applications could not check the values and, with {@code await=applied}, which members use the write.
  */
 final class WriteResponses {
     private final Node node;
@@ -58,64 +59,60 @@ final class WriteResponses {
     private final NameRules names;
     private final Shadows shadows;
 
-    WriteResponses(Node node, ConfigClient client, PropertyUses uses, OldValues oldValues, Shadows shadows) {
+    WriteResponses(Node node, ConfigClient client, Usages usages, Build build) {
         this.node = node;
         this.client = client;
         this.rules = client.rules();
         this.names = rules.names();
-        this.shadows = shadows;
-        this.effects = new EffectViews(uses, oldValues, shadows, names);
+        this.shadows = usages.shadows();
+        this.effects = new EffectViews(usages, rules.values(), build);
     }
 
     /** The result of a write of one property. */
-    ObjectNode result(WriteRequest request, Outcome.Applied outcome) {
-        return result(request, outcome.results().get(0), outcome.revision(), effectsOf(outcome));
+    ObjectNode result(WriteRequest request, Written written) {
+        Outcome.Applied outcome = written.applied();
+        return result(request, outcome.results().get(0), outcome.revision(), effectsOf(written));
     }
 
-    private EffectViews.OfWrite effectsOf(Outcome.Applied outcome) {
+    private EffectViews.OfWrite effectsOf(Written written) {
         Map<String, @Nullable Property> values = new HashMap<>();
-        outcome.results().forEach(it -> values.put(it.name(), it.property()));
-        return effects.of(values);
+        written.applied().results().forEach(it -> values.put(it.name(), it.property()));
+        return effects.of(values, written.verdicts());
     }
 
     private ObjectNode result(WriteRequest request, Outcome.Result result, long revision, EffectViews.OfWrite write) {
         Property property = result.property();
-        ObjectNode view = withEffect(property == null ? Views.removal(result.name(), revision, result.existed())
-                : Views.property(property, names), result.name(), write);
         VisibleState state = node.state().visible();
+        Shadows.Winner winner = null;
+        if (property != null && request.isDryRun()) {
+            winner = write.winner(property);
+        } else if (property != null && property.equals(state.find(property.name())) && shadows.reaches(property.revision())) {
+            // If another write has followed, the configuration of this node does not have this property.
+            winner = shadows.winner(property, Name.of(property.name()).withoutProfile());
+        }
+        ObjectNode view = withEffect(property == null ? Views.removal(result.name(), revision, result.existed())
+                : Views.property(property, names), result.name(), write, winner);
         PlannedChange planned = state.planOf(result.name());
         if (planned != null && planned.revision() == revision) {
             view.set("planned", Views.planned(planned, names));
         }
-        if (property == null) {
-            return view;
-        }
-        if (request.isDryRun()) {
-            write.addShadow(view, property);
-        } else if (property.equals(state.find(property.name())) && shadows.reaches(property.revision())) {
-            // If another write has followed, the configuration of this node does not have this property.
-            EffectViews.addShadow(view, property, shadows.winner(property, Name.of(property.name()).withoutProfile()));
-        }
         return view;
     }
 
-    void addChanges(ObjectNode view, Collection<PropertyChange> changes) {
+    void addChanges(ObjectNode view, Collection<PropertyChange> changes, Verdicts verdicts) {
         Map<String, @Nullable Property> values = new HashMap<>();
         changes.forEach(it -> values.put(it.name(), it.after()));
-        EffectViews.OfWrite write = effects.of(values);
+        EffectViews.OfWrite write = effects.of(values, verdicts);
         ArrayNode list = view.putArray("changes");
         for (PropertyChange change : changes) {
-            ObjectNode changeView = withEffect(Views.change(change, names), change.name(), write);
             Property property = change.after();
-            if (property != null) {
-                write.addShadow(changeView, property);
-            }
-            list.add(changeView);
+            list.add(withEffect(Views.change(change, names), change.name(), write,
+                    property == null ? null : write.winner(property)));
         }
     }
 
-    private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write) {
-        write.add(view, name);
+    private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write, Shadows.@Nullable Winner winner) {
+        write.add(view, name, winner);
         if (names.needsApproval(name)) {
             view.put("needsApproval", true);
         }
@@ -128,7 +125,7 @@ final class WriteResponses {
         view.put("revision", outcome.revision());
         if (outcome.tellsAll()) {
             ArrayNode list = view.putArray("changes");
-            EffectViews.OfWrite write = effectsOf(outcome);
+            EffectViews.OfWrite write = effectsOf(written);
             outcome.results().forEach(it -> list.add(result(request, it, outcome.revision(), write)));
         }
         return response(request, written, 200, outcome.revision(), view);
@@ -143,9 +140,8 @@ final class WriteResponses {
 
     /** As the other method, with what {@code written} has cancelled, and who could not check it. */
     Uni<ResponseBuilder> response(WriteRequest request, Written written, int status, long revision, ObjectNode view) {
-        if (!written.unchecked().isEmpty()) {
-            written.unchecked().forEach(view.putArray("unchecked")::add);
-        }
+        EffectViews.addIfAny(view, "unchecked", written.verdicts().unchecked());
+        EffectViews.addIfAny(view, "partlyChecked", written.verdicts().partlyChecked());
         if (!written.cancelled().isEmpty()) {
             ArrayNode list = view.putArray("cancelled");
             written.cancelled().forEach(it -> list.add(Views.planned(it, names)));

@@ -17,6 +17,8 @@ import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.node.Cluster;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.trial.Checked;
@@ -27,7 +29,6 @@ import io.quarkiverse.raftconfig.state.Command;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.StampedCommand;
-import io.quarkiverse.raftconfig.state.Transaction;
 
 /**
  * Reads and proposes through the node of this process, and repeats what can be repeated. Stages complete on any thread,
@@ -73,8 +74,8 @@ public final class NodeCalls {
 
     /** See {@link Node#readForDryRun}. */
     public CompletableFuture<PublishedState> readingForDryRun(StampedCommand write, Deadline deadline,
-            Consumer<List<String>> unchecked) {
-        return withApiFailure(orRefused(node.readForDryRun(write, deadline.leftMillis(), unchecked)));
+            Consumer<Verdicts> verdicts) {
+        return withApiFailure(orRefused(node.readForDryRun(write, deadline.leftMillis(), verdicts)));
     }
 
     /**
@@ -82,18 +83,18 @@ public final class NodeCalls {
      * follows runs on a thread that may block.
      *
      * @param isForFollower whether a follower has sent the write to this member
-     * @return the applications that could not be asked
+     * @return fails with {@link Refused} if one of them rejects the write
      */
-    public CompletableFuture<List<String>> askingOthers(Supplier<Transaction> newValues, boolean isForFollower,
+    public CompletableFuture<Verdicts> askingOthers(Supplier<Inquiry> inquiry, boolean isForFollower,
             boolean isDryRun, Deadline deadline) {
         CompletableFuture<Checked> answer = (isForFollower
-                ? Objects.requireNonNull(node.cluster()).checkForFollower(newValues, isDryRun, deadline.leftMillis())
-                : node.check(newValues, isDryRun, deadline.leftMillis())).toCompletableFuture();
+                ? Objects.requireNonNull(node.cluster()).checkForFollower(inquiry, isDryRun, deadline.leftMillis())
+                : node.check(inquiry, isDryRun, deadline.leftMillis())).toCompletableFuture();
         return (answer.isDone() ? answer : answer.thenApplyAsync(Function.identity(), thread.others())).thenApply(checked -> {
             if (!checked.violations().isEmpty()) {
                 throw new Refused(checked.violations());
             }
-            return checked.unchecked();
+            return checked.verdicts();
         });
     }
 
@@ -101,13 +102,13 @@ public final class NodeCalls {
      * Sends {@code command} to the leader, and returns any outcome. If no time is left, sends nothing and fails with
      * {@link NoLeader}.
      *
-     * @param unchecked on a follower, gets the applications that the members could not ask
+     * @param verdicts on a follower, gets those of the applications that the member has asked
      */
-    public CompletableFuture<Outcome> proposing(Command command, Deadline deadline, Consumer<List<String>> unchecked) {
+    public CompletableFuture<Outcome> proposing(Command command, Deadline deadline, Consumer<Verdicts> verdicts) {
         if (deadline.isOver()) {
             return CompletableFuture.failedFuture(new NoLeader("the timeout expired before the write was sent to a leader"));
         }
-        return withApiFailure(orRefused(node.propose(command, deadline.leftMillis(), unchecked)));
+        return withApiFailure(orRefused(node.propose(command, deadline.leftMillis(), verdicts)));
     }
 
     /** A member may reject the write of a follower. */
@@ -125,20 +126,20 @@ public final class NodeCalls {
      * As {@link #proposing}, but the write is applied at most once, even if the leader fails and the node sends it again. A
      * write with an idempotency key needs no session for that.
      */
-    public CompletableFuture<Outcome> proposingOnce(StampedCommand write, Deadline deadline, Consumer<List<String>> unchecked) {
+    public CompletableFuture<Outcome> proposingOnce(StampedCommand write, Deadline deadline, Consumer<Verdicts> verdicts) {
         if (write.idempotencyKey() != null) {
-            return proposing(write, deadline, unchecked);
+            return proposing(write, deadline, verdicts);
         }
         Executor others = thread.others();
         Sessions.Session session = sessions.take();
-        return proposing(session.next(write, node.state().lastApplied()), deadline, unchecked)
+        return proposing(session.next(write, node.state().lastApplied()), deadline, verdicts)
                 .whenComplete((outcome, failure) -> sessions.giveBack(session))
                 .thenCompose(outcome -> {
                     // The write was not applied, because this node was too far behind for its new session: try again. Not on
                     // the loop, where a write has no span.
                     return outcome instanceof Outcome.Forgotten
                             ? CompletableFuture.completedFuture(write)
-                                    .thenComposeAsync(again -> proposingOnce(again, deadline, unchecked), others)
+                                    .thenComposeAsync(again -> proposingOnce(again, deadline, verdicts), others)
                             : CompletableFuture.completedFuture(outcome);
                 });
     }

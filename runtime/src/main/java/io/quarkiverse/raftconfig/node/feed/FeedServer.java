@@ -185,6 +185,11 @@ final class FeedServer implements Followers {
     }
 
     @Override
+    public CompletionStage<Frame.Census> census() {
+        return stopped ? Followers.NONE.census() : CompletableFuture.supplyAsync(serving::census, loop::execute);
+    }
+
+    @Override
     public void onNewBuilds(Runnable listener) {
         loop.execute(() -> {
             onNewBuilds = listener;

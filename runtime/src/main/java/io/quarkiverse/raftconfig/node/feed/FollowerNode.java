@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.node.feed;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -23,12 +22,15 @@ import io.quarkiverse.raftconfig.follow.FollowInput;
 import io.quarkiverse.raftconfig.follow.FollowSettings;
 import io.quarkiverse.raftconfig.follow.Following;
 import io.quarkiverse.raftconfig.follow.Frame;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Instances;
 import io.quarkiverse.raftconfig.follow.Packets;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.follow.Serving;
 import io.quarkiverse.raftconfig.follow.Standing;
 import io.quarkiverse.raftconfig.follow.Timing;
+import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.node.Cluster;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.host.Alarm;
@@ -57,7 +59,6 @@ import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.OutcomeCodec;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.StampedCommand;
-import io.quarkiverse.raftconfig.state.Transaction;
 
 /**
  * The node of an application that follows a cluster: it has the state, and no part in the algorithm. Writes and linearizable
@@ -189,7 +190,8 @@ public final class FollowerNode implements Node {
             Packets.of(participant.heard(its, server)).forEach(source::send);
         } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
             Application its = application;
-            CompletionStage<Reply> reply = its != null && its.build().equals(check.build()) ? its.answer(check)
+            CompletionStage<Reply> reply = its != null && its.build().equals(check.build())
+                    ? its.answer(check, ask.timeoutMillis())
                     : server.ask(check, ask.timeoutMillis());
             reply.thenAcceptAsync(it -> Packets.of(new Frame.Answer(ask.id(), it)).forEach(source::send), loop::execute);
         }
@@ -208,18 +210,18 @@ public final class FollowerNode implements Node {
     }
 
     @Override
-    public void usesOldValuesOf(Set<String> names) {
+    public void reportCondition(Instances condition) {
         loop.execute(() -> {
             if (following != null) {
-                following.usesOldValuesOf(names);
+                following.reportCondition(condition);
             }
         });
     }
 
     /** Members ask the other applications when they get the write. */
     @Override
-    public CompletionStage<Checked> check(Supplier<Transaction> values, boolean isDryRun, long timeoutMillis) {
-        return CompletableFuture.completedFuture(Checked.BY_NOBODY);
+    public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+        return CompletableFuture.completedFuture(new Checked(List.of(), Verdicts.NOT_ASKED));
     }
 
     private void show(Standing now) {
@@ -284,12 +286,12 @@ public final class FollowerNode implements Node {
 
     @Override
     public CompletionStage<Outcome> propose(Command command, long timeoutMillis) {
-        return propose(command, timeoutMillis, unchecked -> {
+        return propose(command, timeoutMillis, verdicts -> {
         });
     }
 
     @Override
-    public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<List<String>> unchecked) {
+    public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<Verdicts> verdicts) {
         Standing now = standing;
         if (!(command instanceof StampedCommand write)) {
             return failed(RequestFailure.CONFLICT, "this node is a follower: send the request to a member");
@@ -299,29 +301,29 @@ public final class FollowerNode implements Node {
         Command named = write.named(unaffiliated.nodeId().value() + NAME_END + write.by());
         Question question = new Question.Write(now.cluster(), Bytes.wrap(CommandCodec.encode(named)));
         return ports.times().write(span -> questions.ask(question, timeoutMillis, Reply.Written.class).thenApply(written -> {
-            unchecked.accept(written.unchecked());
+            verdicts.accept(written.verdicts());
             return OutcomeCodec.decode(written.outcome().toArray());
         }));
     }
 
     @Override
     public CompletionStage<PublishedState> readLinearizable(long timeoutMillis) {
-        return read(null, timeoutMillis, unchecked -> {
+        return read(null, timeoutMillis, verdicts -> {
         });
     }
 
     @Override
     public CompletionStage<PublishedState> readForDryRun(StampedCommand write, long timeoutMillis,
-            Consumer<List<String>> unchecked) {
+            Consumer<Verdicts> verdicts) {
         // Members accept only writes that can be repeated.
         StampedCommand sent = write.idempotencyKey() == null ? new InSession(0, 0, 0, write) : write;
-        return read(Bytes.wrap(CommandCodec.encode(sent)), timeoutMillis, unchecked);
+        return read(Bytes.wrap(CommandCodec.encode(sent)), timeoutMillis, verdicts);
     }
 
-    private CompletionStage<PublishedState> read(@Nullable Bytes dryRun, long timeoutMillis, Consumer<List<String>> unchecked) {
+    private CompletionStage<PublishedState> read(@Nullable Bytes dryRun, long timeoutMillis, Consumer<Verdicts> verdicts) {
         return ports.times()
                 .read(() -> questions.ask(new Question.Read(dryRun), timeoutMillis, Reply.ReadAt.class).thenApply(read -> {
-                    unchecked.accept(read.unchecked());
+                    verdicts.accept(read.verdicts());
                     return state();
                 }));
     }

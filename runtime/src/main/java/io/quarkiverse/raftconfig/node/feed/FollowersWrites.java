@@ -1,10 +1,10 @@
 package io.quarkiverse.raftconfig.node.feed;
 
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.state.Command;
 
@@ -19,9 +19,9 @@ public interface FollowersWrites {
 
     /**
      * @param command to be proposed for the follower
-     * @param unchecked the applications that could not be asked about its new values
+     * @param verdicts of the applications that were asked about it
      */
-    record Accepted(Command command, List<String> unchecked) {
+    record Accepted(Command command, Verdicts verdicts) {
     }
 
     /**

@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.follow.Serving;
 import io.quarkiverse.raftconfig.follow.Standing;
 import io.quarkiverse.raftconfig.follow.Timing;
+import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.node.RaftNode;
 import io.quarkiverse.raftconfig.node.host.Alarm;
 import io.quarkiverse.raftconfig.node.trial.Followers;
@@ -139,15 +140,15 @@ public final class MemberFeed {
         return writes.accepted(link.name(), write.command().toArray(), purpose, timeoutMillis)
                 .thenCompose(accepted -> node.propose(accepted.command(), Math.max(1, deadlineMillis - loop.nowMillis()))
                         .thenApply(outcome -> new Reply.Written(place(), Bytes.wrap(OutcomeCodec.encode(outcome)),
-                                accepted.unchecked())));
+                                accepted.verdicts())));
     }
 
     private CompletionStage<Reply> read(FeedLink link, Question.Read read, long timeoutMillis) {
-        CompletionStage<List<String>> checked = read.command() == null ? CompletableFuture.completedFuture(List.of())
+        CompletionStage<Verdicts> checked = read.command() == null ? CompletableFuture.completedFuture(Verdicts.NOT_ASKED)
                 : writes.accepted(link.name(), read.command().toArray(), FollowersWrites.Purpose.DRY_RUN, timeoutMillis)
-                        .thenApply(FollowersWrites.Accepted::unchecked);
-        return checked.thenCompose(unchecked -> node.readLinearizable(timeoutMillis)
-                .thenApply(state -> new Reply.ReadAt(place(), unchecked)));
+                        .thenApply(FollowersWrites.Accepted::verdicts);
+        return checked.thenCompose(verdicts -> node.readLinearizable(timeoutMillis)
+                .thenApply(state -> new Reply.ReadAt(place(), verdicts)));
     }
 
     /** Where the state of this member is now: it shows what was written or read through it. */

@@ -6,14 +6,13 @@ import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Frame;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Instances;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.ports.RejectedValues;
-import io.quarkiverse.raftconfig.state.CommandCodec;
-import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
 import io.quarkiverse.raftconfig.trial.Look;
 
@@ -24,12 +23,16 @@ public interface Application {
 
     Build build();
 
-    /** Which of the new values in {@code values} it can't use. Called on a loop, so it must not block. */
-    CompletionStage<List<Violation>> problems(Transaction values);
+    /**
+     * Called on a loop, so it must not block.
+     *
+     * @param timeoutMillis how long the node that asks will wait
+     */
+    CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis);
 
-    /** Whether it reads the properties of {@code profile}. */
-    default boolean hasProfile(String profile) {
-        return false;
+    /** Whether this instance needs a restart, and which of its beans have failed. Must not block. */
+    default CompletionStage<Instances> condition() {
+        return CompletableFuture.completedFuture(Instances.of(1, 0));
     }
 
     /** Whether it declares one of the properties with these {@code names}. Must not block. */
@@ -64,12 +67,12 @@ public interface Application {
     }
 
     /** Answers another node. Never fails. */
-    default CompletionStage<Reply> answer(Question.Check question) {
+    default CompletionStage<Reply> answer(Question.Check question, long timeoutMillis) {
         // Whatever throws, also because the values can't be read.
-        return CompletableFuture.completedFuture(question.values().toArray())
-                .thenCompose(values -> problems((Transaction) CommandCodec.decode(values)))
-                .handle((found, failure) -> failure == null
-                        ? new Reply.Checked(found.stream().map(it -> new Reply.Problem(it.name(), it.message())).toList())
-                        : NOT_CHECKED);
+        return CompletableFuture.completedFuture(question)
+                .thenCompose(check -> check.inquiry() != null ? judge(check.inquiry(), timeoutMillis)
+                        : judge(Inquiry.ofValues(check.values()), timeoutMillis)
+                                .thenApply(it -> new Reply.Checked(it.problems())))
+                .handle((checked, failure) -> failure == null ? checked : NOT_CHECKED);
     }
 }

@@ -1,9 +1,5 @@
 package io.quarkiverse.raftconfig.node.trial;
 
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -23,19 +19,15 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Frame;
 import io.quarkiverse.raftconfig.follow.FrameCodec;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Instances;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.ports.Loop;
-import io.quarkiverse.raftconfig.state.CommandCodec;
-import io.quarkiverse.raftconfig.state.Transaction;
 
 /**
  * The applications that read the properties: on the members, and on all followers. Members announce to each other which builds
@@ -46,14 +38,13 @@ import io.quarkiverse.raftconfig.state.Transaction;
  */
 public final class Applications {
     static final long ANSWER_MILLIS_MAX = 1_000;
-    /** A build that did not answer in time is not asked for so long. */
+    /** A build that did not answer in time is only asked about its own names for so long. */
     private static final long SILENT_MILLIS = 30_000;
     /** More are not checked: they would have to be sent to every application. */
     private static final int VALUES_BYTES_MAX = 1 << 20;
     /** For one write, to all builds together. The builds that don't fit are not asked. */
     private static final int SENT_BYTES_MAX = 32 << 20;
-    private static final int PROBLEMS_MAX = 20;
-    private static final int REASON_LENGTH_MAX = 500;
+
     private static final long ANNOUNCE_MILLIS = 5_000;
     /** Stands for the builds of a member until it announces them. An announcement always has the member's own build. */
     private static final Set<Build> NOT_ANNOUNCED = Set.of(Build.UNKNOWN);
@@ -111,7 +102,7 @@ public final class Applications {
     /** For another member: asks only this application, and those that follow this member. */
     public CompletionStage<Reply> answer(Question.Check question, long timeoutMillis) {
         Application its = own;
-        return its != null && its.build().equals(question.build()) ? its.answer(question)
+        return its != null && its.build().equals(question.build()) ? its.answer(question, timeoutMillis)
                 : followers.get().ask(question, timeoutMillis);
     }
 
@@ -121,38 +112,82 @@ public final class Applications {
      * @param isForFollower whether a follower writes: then the application on this node is asked too, and violations show only
      *        which application rejects the value
      */
-    public CompletionStage<Checked> check(Supplier<Transaction> values, boolean isForFollower, boolean isDryRun,
+    public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isForFollower, boolean isDryRun,
             long timeoutMillis) {
+        Build here = ownBuild();
+        // In the store of one application, a profile that nobody has belongs to another environment.
+        boolean isShared = !here.equals(Build.UNKNOWN)
+                && (followers.get() != Followers.NONE || here.profiles().contains(here.application()));
         SortedSet<Build> builds = builds(isForFollower);
-        Transaction sets = builds.isEmpty() ? null : values.get();
-        if (sets == null || (sets.changes().isEmpty() && sets.otherwise().isEmpty())) {
+        if (builds.isEmpty() && !isShared) {
             return CompletableFuture.completedFuture(Checked.BY_NOBODY);
+        } else if (!here.equals(Build.UNKNOWN)) {
+            builds.add(here);
         }
-        Bytes encoded = Bytes.wrap(CommandCodec.encode(sets));
-        long answerMillis = Math.min(ANSWER_MILLIS_MAX, Math.max(1, timeoutMillis / 2));
-        SortedMap<Build, CompletableFuture<Reply>> replies = new TreeMap<>();
-        builds.forEach(build -> replies.put(build, CompletableFuture.completedFuture(Application.NOT_CHECKED)));
-        Map<String, Set<String>> namesByProfile = namesByProfile(sets);
-        builds.stream().filter(build -> !isSilent(build))
-                // The owners of the names come first.
-                .sorted(Comparator.comparing(build -> !namesByProfile.containsKey(build.application())))
-                .limit(encoded.length() > VALUES_BYTES_MAX ? 0 : SENT_BYTES_MAX / encoded.length())
-                .forEach(build -> replies.put(build, ask(new Question.Check(build, encoded), answerMillis)));
-        return CompletableFuture.allOf(replies.values().toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> checked(replies, namesByProfile, isForFollower, isDryRun));
+        CheckRound round = new CheckRound(inquiry.get(), builds, here, isForFollower);
+        SortedMap<Build, CompletableFuture<Reply>> replies = ask(round,
+                Math.min(ANSWER_MILLIS_MAX, Math.max(1, timeoutMillis / 2)));
+        return CompletableFuture.allOf(replies.values().toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
+            Checked checked = round.result(
+                    build -> replies.containsKey(build) ? replies.get(build).join() : Application.NOT_CHECKED,
+                    rejecting -> isDryRun || rejections.tryReject(loop.nowMillis(), rejecting));
+            return isShared ? new Checked(checked.violations(), checked.verdicts().alsoUnchecked(round.absent())) : checked;
+        });
     }
 
-    /** Without the profiles that are active here, such as {@code prod}: their names are shared, and belong to nobody. */
-    private Map<String, Set<String>> namesByProfile(Transaction values) {
-        Application here = own;
-        Map<String, Set<String>> names = new HashMap<>();
-        Stream.concat(values.changes().stream(), values.otherwise().stream()).forEach(change -> {
-            String profile = Name.of(change.name()).profile();
-            if (profile != null && (here == null || !here.hasProfile(profile) || here.build().application().equals(profile))) {
-                names.computeIfAbsent(profile, it -> new HashSet<>()).add(change.name());
+    private SortedMap<Build, CompletableFuture<Reply>> ask(CheckRound round, long timeoutMillis) {
+        SortedMap<Build, CompletableFuture<Reply>> replies = new TreeMap<>();
+        long askedMillis = loop.nowMillis();
+        long leftBytes = SENT_BYTES_MAX;
+        for (Map.Entry<Build, CheckRound.Part> entry : round.parts()) {
+            Build build = entry.getKey();
+            CheckRound.Part part = entry.getValue();
+            boolean mayAnswer = !build.equals(Build.UNKNOWN) && (!isSilent(build) || round.ownsAll(build));
+            if (mayAnswer && part.values().length() <= VALUES_BYTES_MAX && part.bytes() <= leftBytes) {
+                leftBytes -= part.bytes();
+                replies.put(build, ask(new Question.Check(build, part.values(), part.inquiry()), timeoutMillis)
+                        .whenComplete((reply, failure) -> noteSilence(build, reply, askedMillis)));
             }
-        });
-        return names;
+        }
+        return replies;
+    }
+
+    private void noteSilence(Build build, Reply reply, long askedMillis) {
+        long now = loop.nowMillis();
+        if (reply instanceof Reply.Checked) {
+            silentUntilMillis.remove(build);
+        } else if (now - askedMillis >= ANSWER_MILLIS_MAX / 2) {
+            silentUntilMillis.values().removeIf(until -> until < now);
+            silentUntilMillis.put(build, now + SILENT_MILLIS);
+        }
+    }
+
+    /** Whether an application with another name than the one on this node has {@code profile}. */
+    public boolean isProfileOfAnother(String profile) {
+        String here = ownBuild().application();
+        return Stream.concat(followers.get().builds().stream(), ofMembers.values().stream().flatMap(Set::stream))
+                .anyMatch(build -> build.profiles().contains(profile) && !build.application().equals(here));
+    }
+
+    /** The instance on this member, and those that follow it. Never fails. */
+    public CompletionStage<Frame.Census> census() {
+        Application here = own;
+        Frame.Census unknown = Frame.Census.of(Build.UNKNOWN, Instances.of(1, 0));
+        CompletionStage<Frame.Census> ofThis = here == null ? CompletableFuture.completedFuture(unknown)
+                : here.condition().handle((found, failure) -> failure == null ? Frame.Census.of(here.build(), found) : unknown);
+        return ofThis.thenCombine(followers.get().census(), (one, below) -> Frame.Census.sum(Stream.of(one, below)));
+    }
+
+    /** The {@link #census} of another member; empty if it has an earlier version, or does not answer. Never fails. */
+    public CompletionStage<Frame.Census> censusOf(NodeId member, long timeoutMillis) {
+        return others.ask(member::equals, FrameCodec.encode(Frame.Census.EMPTY), timeoutMillis)
+                .handle((answers, failure) -> failure == null && !answers.isEmpty()
+                        && FrameCodec.decode(answers.get(0)) instanceof Frame.Census census ? census : Frame.Census.EMPTY);
+    }
+
+    private Build ownBuild() {
+        Application here = own;
+        return here == null ? Build.UNKNOWN : here.build();
     }
 
     public SortedSet<Build> builds() {
@@ -173,10 +208,11 @@ public final class Applications {
 
     private boolean isSilent(Build build) {
         Long until = silentUntilMillis.get(build);
-        return build.equals(Build.UNKNOWN) || (until != null && loop.nowMillis() < until);
+        return until != null && loop.nowMillis() < until;
     }
 
-    private CompletableFuture<Reply> ask(Question.Check question, long timeoutMillis) {
+    /** Asks one instance of a build, wherever it runs. Never fails. */
+    public CompletableFuture<Reply> ask(Question.Check question, long timeoutMillis) {
         Build build = question.build();
         Application its = own;
         boolean isHere = (its != null && its.build().equals(build)) || followers.get().builds().contains(build);
@@ -186,15 +222,7 @@ public final class Applications {
         CompletionStage<Reply> reply = member == null ? answer(question, timeoutMillis)
                 : checkers.ask(member::equals, question, timeoutMillis)
                         .thenApply(replies -> replies.isEmpty() ? Application.NOT_CHECKED : replies.get(0));
-        long askedMillis = loop.nowMillis();
-        return orNotChecked(reply, timeoutMillis).thenApply(answer -> {
-            long now = loop.nowMillis();
-            if (!(answer instanceof Reply.Checked) && now - askedMillis >= ANSWER_MILLIS_MAX / 2) {
-                silentUntilMillis.values().removeIf(until -> until < now);
-                silentUntilMillis.put(build, now + SILENT_MILLIS);
-            }
-            return answer;
-        });
+        return orNotChecked(reply, timeoutMillis);
     }
 
     private CompletableFuture<Reply> orNotChecked(CompletionStage<Reply> reply, long timeoutMillis) {
@@ -206,38 +234,4 @@ public final class Applications {
         return inTime;
     }
 
-    private Checked checked(SortedMap<Build, CompletableFuture<Reply>> replies, Map<String, Set<String>> namesByProfile,
-            boolean isForFollower, boolean isDryRun) {
-        Set<Violation> violations = new LinkedHashSet<>();
-        SortedSet<String> rejecting = new TreeSet<>();
-        SortedSet<String> unchecked = new TreeSet<>();
-        Application here = own;
-        boolean isBinding = isDryRun;
-        for (Map.Entry<Build, CompletableFuture<Reply>> reply : replies.entrySet()) {
-            Build build = reply.getKey();
-            String application = PropertyName.printable(build.application());
-            if (!(reply.getValue().join() instanceof Reply.Checked checked)) {
-                unchecked.add(application);
-            } else if (!checked.problems().isEmpty()) {
-                rejecting.add(application);
-                checked.problems().stream().limit(PROBLEMS_MAX)
-                        .forEach(it -> violations.add(violation(application, it, isForFollower)));
-                // Only its names in this write: otherwise it could block any write by blaming one of them.
-                Set<String> owned = namesByProfile.getOrDefault(build.application(), Set.of());
-                isBinding |= (here != null && here.build().equals(build))
-                        || checked.problems().stream().anyMatch(it -> owned.contains(it.name()));
-            }
-        }
-        if (!rejecting.isEmpty() && !isBinding && !rejections.tryReject(loop.nowMillis(), rejecting)) {
-            violations.clear();
-            unchecked.addAll(rejecting);
-        }
-        return new Checked(List.copyOf(violations), List.copyOf(unchecked));
-    }
-
-    private static Violation violation(String application, Reply.Problem problem, boolean isForFollower) {
-        String reason = problem.reason().substring(0, Math.min(problem.reason().length(), REASON_LENGTH_MAX));
-        return new Violation(PropertyName.printable(problem.name()),
-                "can't be used by the application " + application + (isForFollower ? "" : ": it " + reason));
-    }
 }

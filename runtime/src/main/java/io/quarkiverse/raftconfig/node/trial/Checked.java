@@ -3,18 +3,17 @@ package io.quarkiverse.raftconfig.node.trial;
 import java.util.List;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.follow.Verdicts;
 
 /**
- * What other applications say about new values.
+ * What other applications say about a write.
  *
- * @param violations each names the application that can't use the value
- * @param unchecked the names of the applications that could not be asked, or did not answer in time
+ * @param violations each names the application that rejects it
  */
-public record Checked(List<Violation> violations, List<String> unchecked) {
-    public static final Checked BY_NOBODY = new Checked(List.of(), List.of());
+public record Checked(List<Violation> violations, Verdicts verdicts) {
+    public static final Checked BY_NOBODY = new Checked(List.of(), Verdicts.OF_NOBODY);
 
     public Checked {
         violations = List.copyOf(violations);
-        unchecked = List.copyOf(unchecked);
     }
 }

@@ -3,17 +3,21 @@ package io.quarkiverse.raftconfig.node.trial;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Frame;
 import io.quarkiverse.raftconfig.follow.Frame.Step;
 import io.quarkiverse.raftconfig.follow.Tally;
+import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.ports.Loop;
 import io.quarkiverse.raftconfig.trial.Conductor;
@@ -61,11 +65,27 @@ public final class ConductedTrial {
         this.participant = participant;
         this.below = below;
         this.trial = trial;
-        this.conductor = new Conductor(loop.nowMillis(), trial, values.revision(), values.changes(), values.leftOut(),
+        this.conductor = new Conductor(loop.nowMillis(), trial, values.revision(), values.changes(),
+                leftOut(values, builds.get()),
                 values.about(), values.acceptsUnjudged());
         this.builds = builds;
         this.values = values;
         loop.execute(this::beat);
+    }
+
+    /** Also the applications that can't read the names: their problems must not stop the trial of another application. */
+    private static List<String> leftOut(Values values, Collection<Build> builds) {
+        Set<String> readers = readers(values, builds).filter(build -> !build.equals(Build.UNKNOWN)).map(Build::application)
+                .collect(Collectors.toSet());
+        Stream<String> others = builds.stream().filter(build -> !build.equals(Build.UNKNOWN)).map(Build::application)
+                .filter(application -> !readers.contains(application));
+        // Without any reader, the instances have to answer that nobody declares the names.
+        return readers.isEmpty() ? values.leftOut() : Stream.concat(values.leftOut().stream(), others).distinct().toList();
+    }
+
+    private static Stream<Build> readers(Values values, Collection<Build> builds) {
+        return builds.stream()
+                .filter(build -> values.about().names().stream().anyMatch(name -> build.mayRead(Name.of(name).profile())));
     }
 
     /** Whether the values can be written. Then {@link #end} must be called after the write. Never fails. */
@@ -75,7 +95,7 @@ public final class ConductedTrial {
 
     /** The applications of which no instance could try the values. */
     public synchronized List<String> untried() {
-        return builds.get().stream().filter(it -> !conductor.builds().contains(it))
+        return readers(values, builds.get()).filter(it -> !conductor.builds().contains(it))
                 .map(it -> PropertyName.printable(it.application())).distinct().toList();
     }
 

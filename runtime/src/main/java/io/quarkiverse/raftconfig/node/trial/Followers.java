@@ -39,6 +39,11 @@ public interface Followers extends ParticipantHost.Below {
         return Collections.emptySortedSet();
     }
 
+    /** The instances that follow this node, directly or through others. Never fails. */
+    default CompletionStage<Frame.Census> census() {
+        return CompletableFuture.completedFuture(Frame.Census.EMPTY);
+    }
+
     /** Asks one instance of a build in {@link #builds}. Never fails. */
     default CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
         return CompletableFuture.completedFuture(Application.NOT_CHECKED);

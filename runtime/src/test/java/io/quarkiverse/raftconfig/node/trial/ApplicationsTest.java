@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.follow.Build;
+import io.quarkiverse.raftconfig.follow.Inquiry;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.sim.SimLoop;
@@ -49,7 +50,7 @@ class ApplicationsTest implements Followers {
         assertRejected(10, "limit");
 
         // then its next rejection does not count
-        assertThat(check("limit")).isEqualTo(new Checked(List.of(), List.of("orders")));
+        assertAcceptedWithout(check("limit"), "orders");
 
         // but that of another application does
         rejects("billing", "limit");
@@ -68,7 +69,7 @@ class ApplicationsTest implements Followers {
 
         assertRejected(20, "limit");
 
-        assertThat(check("limit")).isEqualTo(new Checked(List.of(), List.of("billing", "orders")));
+        assertAcceptedWithout(check("limit"), "billing", "orders");
     }
 
     @Test
@@ -92,7 +93,7 @@ class ApplicationsTest implements Followers {
 
         // then it can't block the names of others
         for (String name : List.of("limit", "%billing.limit", "%orders-eu.limit")) {
-            assertThat(check(name)).isEqualTo(new Checked(List.of(), List.of("orders")));
+            assertAcceptedWithout(check(name), "orders");
         }
     }
 
@@ -106,7 +107,7 @@ class ApplicationsTest implements Followers {
 
         rejected.clear();
         rejects("another", "limit");
-        assertThat(check("limit")).isEqualTo(new Checked(List.of(), List.of("another")));
+        assertAcceptedWithout(check("limit"), "another");
     }
 
     @Test
@@ -120,11 +121,11 @@ class ApplicationsTest implements Followers {
         Checked checked = check(List.of(new Change("%app-499.text", "x".repeat(1_040_000), Expectation.none())));
 
         // then 32 MiB are sent, and the others are reported
-        assertThat(asked).hasSize(32).contains(new Build("app-499", "1"));
-        assertThat(checked.unchecked()).hasSize(368).doesNotContain("app-499");
+        assertThat(asked).hasSize(16).contains(new Build("app-499", "1"));
+        assertThat(checked.verdicts().unchecked()).hasSize(384).doesNotContain("app-499");
 
         // but a small write reaches all
-        assertThat(check("limit")).isEqualTo(Checked.BY_NOBODY);
+        assertAcceptedWithout(check("limit"));
     }
 
     @Test
@@ -149,7 +150,7 @@ class ApplicationsTest implements Followers {
 
         // then its rejections are limited
         assertRejected(10, "%staging.limit");
-        assertThat(check("%staging.limit")).isEqualTo(new Checked(List.of(), List.of("staging")));
+        assertAcceptedWithout(check("%staging.limit"), "staging");
 
         // but another build of the member's application owns its names
         rejected.clear();
@@ -157,11 +158,51 @@ class ApplicationsTest implements Followers {
         assertRejected(20, "%shop.limit");
     }
 
+    @Test
+    void aNameWithAProfileOnlyReachesTheBuildsThatHaveIt() {
+        // given an application that rejects everything, and one with a parent profile
+        applications.runs(new Shop());
+        Build billing = new Build("billing-service", "1", List.of("staging", "billing"));
+        rejected.put(new Build("orders", "1", List.of("orders", "staging")), List.of("limit"));
+        rejected.put(billing, List.of());
+
+        // then the first is not asked about the names of the second
+        assertAcceptedWithout(check("%billing.limit"));
+        assertThat(asked).containsExactly(billing);
+
+        // and the second owns them, even if its problem is with another name
+        rejected.put(billing, List.of("missing"));
+        assertRejected(20, "%billing.limit");
+    }
+
+    @Test
+    void anApplicationWithoutAnInstanceIsUnchecked() {
+        applications.runs(new Shop());
+
+        assertAcceptedWithout(check("%orders.limit", "%dev.limit", "%staging.limit", "%shop.limit"), "orders");
+    }
+
+    @Test
+    void aRejectionNamesTheBuildIfThereAreSeveral() {
+        rejected.put(new Build("orders", "0123456789abcdef", List.of("orders", "prod")), List.of("limit"));
+        rejected.put(new Build("orders", "fedcba9876543210", List.of("orders", "prod")), List.of());
+
+        assertThat(check("limit").violations()).containsExactly(new Violation("limit",
+                "can't be used by the application orders (build 0123456789ab-prod): it must be a number"));
+    }
+
+    @Test
+    void aBuildWithoutAVerdictHasCheckedInPart() {
+        rejects("orders");
+
+        assertThat(check("limit").verdicts().partlyChecked()).containsExactly("orders");
+    }
+
     /** The application on the member, with the profile {@code staging}. */
-    private static final class Shop implements Application {
+    private static final class Shop implements CheckingValues {
         @Override
         public Build build() {
-            return new Build("shop", "1");
+            return new Build("shop", "1", List.of("shop", "staging"));
         }
 
         @Override
@@ -169,10 +210,11 @@ class ApplicationsTest implements Followers {
             return CompletableFuture.completedFuture(List.of());
         }
 
-        @Override
-        public boolean hasProfile(String profile) {
-            return List.of("shop", "staging").contains(profile);
-        }
+    }
+
+    private static void assertAcceptedWithout(Checked checked, String... unchecked) {
+        assertThat(checked.violations()).isEmpty();
+        assertThat(checked.verdicts().unchecked()).containsExactly(unchecked);
     }
 
     private void rejects(String application, String... names) {
@@ -190,7 +232,7 @@ class ApplicationsTest implements Followers {
     }
 
     private Checked check(List<Change> changes) {
-        return applications.check(() -> new Transaction("", null, null, changes), false, false, 5_000).toCompletableFuture()
+        return applications.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, changes), false, false, 5_000).toCompletableFuture()
                 .join();
     }
 

@@ -100,7 +100,7 @@ class ConductedTrialTest {
         }
     }
 
-    private static final class DeclaresNothing implements Application {
+    private static final class DeclaresNothing implements CheckingValues {
         @Override
         public Build build() {
             return BUILD;

@@ -98,6 +98,7 @@ paths:
         - $ref: '#/components/parameters/RaftConfigTrial'
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
         - $ref: '#/components/parameters/RaftConfigUnjudged'
+        - $ref: '#/components/parameters/RaftConfigUnknown'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -206,6 +207,7 @@ paths:
         - $ref: '#/components/parameters/RaftConfigTrial'
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
         - $ref: '#/components/parameters/RaftConfigUnjudged'
+        - $ref: '#/components/parameters/RaftConfigUnknown'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -283,6 +285,7 @@ paths:
         - $ref: '#/components/parameters/RaftConfigTrial'
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
         - $ref: '#/components/parameters/RaftConfigUnjudged'
+        - $ref: '#/components/parameters/RaftConfigUnknown'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -789,6 +792,7 @@ paths:
         - $ref: '#/components/parameters/RaftConfigTrial'
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
         - $ref: '#/components/parameters/RaftConfigUnjudged'
+        - $ref: '#/components/parameters/RaftConfigUnknown'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -938,7 +942,7 @@ paths:
         - name: unused
           in: query
           description: >-
-            With `reject`, the import fails with 422 if it gives a new value to a name that the application on this node does not use,
+            With `reject`, the import fails with 422 if it gives a new value to a name that no running application uses,
             or if the node can't find that out.
           schema: {type: string, enum: [reject]}
         - name: secrets
@@ -968,6 +972,7 @@ paths:
         - $ref: '#/components/parameters/RaftConfigTrial'
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
         - $ref: '#/components/parameters/RaftConfigUnjudged'
+        - $ref: '#/components/parameters/RaftConfigUnknown'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -1315,6 +1320,101 @@ paths:
       x-codeSamples:
         - lang: Shell
           source: curl "$API/nodes/a/effective?prefix=shop."
+
+  /applications:
+    get:
+      tags: ["Raft Config: properties"]
+      operationId: raftConfigApplications
+      summary: List the running applications
+      description: >-
+        Lists each application on the members and their followers, if the caller may read its own properties, such as `%orders.`.
+        Followers report a change within about two seconds, and a bean that has recovered by itself within 30. Send the request to a member.
+      responses:
+        '200':
+          description: The applications.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RaftConfigApplications'}}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigAuthenticationUnavailable'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl "$API/applications"
+
+  /applications/{application}/schema:
+    get:
+      tags: ["Raft Config: properties"]
+      operationId: raftConfigSchemaOfApplication
+      summary: Show what one application declares
+      description: >-
+        As `GET /schema`, from one of its instances. It needs the right to read the own properties of the application.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigRunningApplication'
+        - $ref: '#/components/parameters/RaftConfigBuild'
+      responses:
+        '200':
+          description: The schema.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RaftConfigSchema'}}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigAuthenticationUnavailable'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl "$API/applications/shop/schema"
+
+  /applications/{application}/effective:
+    get:
+      tags: ["Raft Config: properties"]
+      operationId: raftConfigEffectiveOfApplication
+      summary: Show which stored properties one application uses
+      description: >-
+        Lists its own and the shared properties that the caller may read, as one of its instances sees them. `prefix` applies to the name
+        without its profile. The response names the config source that overrides a property, but never has the value of that source. It needs
+        the right to read the own properties of the application.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigRunningApplication'
+        - $ref: '#/components/parameters/RaftConfigBuild'
+        - $ref: '#/components/parameters/RaftConfigPrefix'
+        - $ref: '#/components/parameters/RaftConfigLimit'
+        - $ref: '#/components/parameters/RaftConfigAfter'
+      responses:
+        '200':
+          description: A page of properties.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RaftConfigApplicationProperties'}}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigAuthenticationUnavailable'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl "$API/applications/shop/effective"
 
   /members:
     get:
@@ -1841,6 +1941,24 @@ components:
         With `trial` and `accept`, write the values though an application has not handled any request with them and has no health check
         for trials. For values that no request uses, such as those of a nightly job.
       schema: {type: string, enum: [accept]}
+    RaftConfigUnknown:
+      name: unknown
+      in: query
+      description: >-
+        With `accept`, store an own property of another application although none of its running builds knows the name. For a name that
+        its next release adds.
+      schema: {type: string, enum: [accept]}
+    RaftConfigRunningApplication:
+      name: application
+      in: path
+      required: true
+      description: The `name` in `GET /applications`.
+      schema: {type: string}
+    RaftConfigBuild:
+      name: build
+      in: query
+      description: The `id` of a build in `GET /applications`. By default the first one.
+      schema: {type: string}
     RaftConfigApproval:
       name: approval
       in: query
@@ -2141,9 +2259,97 @@ components:
     RaftConfigUnchecked:
       type: array
       description: >-
-        The other applications that read the properties, but could not check the new values. Missing if all have checked them. `unknown`
-        stands for a node that starts, or has an earlier version.
+        The other applications that read the properties, but could not check the new values, or have no running instance. Missing if all
+        have checked them. `unknown` stands for a node that starts, or has an earlier version.
       items: {type: string}
+    RaftConfigPartlyChecked:
+      type: array
+      description: >-
+        The other applications that have made only some of their checks: because they were late, have an earlier version of the extension,
+        or would need the value of a secret. Missing if there is none.
+      items: {type: string}
+    RaftConfigUsedBy:
+      type: array
+      description: >-
+        In responses to writes, the applications that use the property. Those in `unchecked` and `partlyChecked` may use it too. Missing if
+        the other applications were not asked, as for a retry through a follower.
+      items: {$ref: '#/components/schemas/RaftConfigUser'}
+    RaftConfigUser:
+      type: object
+      required: [application, effect]
+      properties:
+        application: {type: string}
+        build: {type: string, description: The `id` of the build if the builds of the application differ; otherwise missing.}
+        effect: {type: string, enum: [live, restart], description: When it uses the change.}
+        keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
+        ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
+        shadowedBy:
+          type: object
+          description: What it uses instead of the new value; missing if there is none.
+          required: [source, ordinal, name]
+          properties:
+            source: {type: string, description: The config source. In the response of a follower it is `hidden` for other builds.}
+            ordinal: {type: integer}
+            name: {type: string, description: 'The property name in that source, including a profile.'}
+    RaftConfigApplications:
+      type: object
+      required: [revision, applications, unknown, missingMembers]
+      properties:
+        revision: {type: integer, format: int64, description: Of this member.}
+        applications:
+          type: array
+          description: Sorted by name.
+          items:
+            type: object
+            required: [name, instances, lowestRevision, builds]
+            properties:
+              name: {type: string, description: '`quarkus.raft-config.application`, or else `quarkus.application.name`.'}
+              instances: {type: integer, format: int64}
+              lowestRevision: {type: integer, format: int64}
+              builds: {type: array, items: {$ref: '#/components/schemas/RaftConfigRunningBuild'}}
+        unknown: {type: integer, format: int64, description: 'How many instances are starting, or are at or behind a follower of an earlier version.'}
+        missingMembers:
+          type: array
+          description: The members that have not answered, or have an earlier version. They and their followers are not counted.
+          items: {type: string}
+    RaftConfigRunningBuild:
+      type: object
+      required: [id, fingerprint, profiles, instances, lowestRevision, restartPending, failed]
+      properties:
+        id: {type: string, description: 'The beginning of the fingerprint, and the profiles.'}
+        fingerprint: {type: string, description: Of its schema.}
+        profiles: {type: array, description: The profiles whose properties it reads. The first one wins., items: {type: string}}
+        instances: {type: integer, format: int64}
+        lowestRevision: {type: integer, format: int64}
+        restartPending:
+          type: object
+          required: [instances, nodes, names]
+          properties:
+            instances: {type: integer, format: int64, description: How many use an older value until they restart.}
+            nodes: {type: array, description: Up to 20 of them., items: {type: string}}
+            names: {type: array, description: Up to 100 of these properties., items: {type: string}}
+        failed:
+          type: array
+          description: Up to 20 beans, settings and live values that can't use the present values.
+          items:
+            type: object
+            required: [place, reason, instances]
+            properties: {place: {type: string}, reason: {type: string}, instances: {type: integer, format: int64}}
+    RaftConfigApplicationProperties:
+      type: object
+      required: [build, revision, properties]
+      properties:
+        build: {type: string, description: The `id` of the build that has answered.}
+        revision: {type: integer, format: int64}
+        properties: {type: array, items: {$ref: '#/components/schemas/RaftConfigApplicationProperty'}}
+        next: {type: string, description: The `after` of the next page; missing on the last page.}
+    RaftConfigApplicationProperty:
+      allOf:
+        - $ref: '#/components/schemas/RaftConfigProperty'
+        - type: object
+          required: [effective]
+          properties:
+            effective: {type: boolean, description: Whether the instance gets this value for the name. `false` if there is a `rejectedBy`.}
     RaftConfigFollowersAwaited:
       type: object
       description: With `await=applied`, the nodes that follow the reachable members, if there are any.
@@ -2157,14 +2363,14 @@ components:
           description: 'How many have disconnected since. They may follow another node, and have the write.'
     RaftConfigInactiveProfile:
       type: boolean
-      description: '`true` with an `effect` if this instance ignores the property, because its profile is neither active nor the name of the application; otherwise missing.'
+      description: '`true` with an `effect` if this instance ignores the profile of the property, and in responses to writes all other running builds do too; otherwise missing.'
     RaftConfigDidYouMean:
       type: string
       description: With the effect `unused`, a similar name that the application reads; missing if there is none.
     RaftConfigKeptBy:
       type: array
       items: {type: string}
-      description: In responses to writes, the places on this node that keep the old value until a restart; missing if there is none.
+      description: In responses to writes, the places that keep the old value until a restart; missing if there is none.
     RaftConfigIgnoredBy:
       type: array
       items: {type: string}
@@ -2212,6 +2418,7 @@ components:
       properties:
         proposal: {$ref: '#/components/schemas/RaftConfigProposal'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
+        partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
         dryRun: {type: boolean, description: '`true` if its removal was only checked, otherwise missing.'}
     RaftConfigProposal:
       type: object
@@ -2284,11 +2491,13 @@ components:
           description: >-
             When the application uses a change: `live`, immediately; `restart`, after a restart; `unused`, as far as is known
             never, because nothing declares the name and this instance has seen no read of it, or because of `ignoredBy`. For a planned
-            change, from its time on. Only in responses to writes and in effective properties.
+            change, from its time on. Only in responses to writes and in effective properties. If only other applications use the name, the
+            response to a write has the soonest of their effects, and `keptBy`, `didYouMean` and `shadowedBy` come from that application.
         inactiveProfile: {$ref: '#/components/schemas/RaftConfigInactiveProfile'}
         didYouMean: {$ref: '#/components/schemas/RaftConfigDidYouMean'}
         keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
+        usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
         shadowedBy:
@@ -2309,6 +2518,7 @@ components:
         planned: {$ref: '#/components/schemas/RaftConfigPlanned'}
         cancelled: {$ref: '#/components/schemas/RaftConfigCancelled'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
+        partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
@@ -2360,6 +2570,7 @@ components:
       required: [fingerprint, declarations, mappings]
       properties:
         fingerprint: {type: string, description: A SHA-256 hash in hexadecimal.}
+        build: {type: string, description: 'Below `/applications`, the `id` of the build that has answered.'}
         declarations: {type: array, description: Sorted by name., items: {$ref: '#/components/schemas/RaftConfigDeclaration'}}
         mappings:
           type: array
@@ -2499,6 +2710,7 @@ components:
         trial: {$ref: '#/components/schemas/RaftConfigTrialStep'}
         cancelled: {$ref: '#/components/schemas/RaftConfigCancelled'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
+        partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
@@ -2517,12 +2729,14 @@ components:
         didYouMean: {$ref: '#/components/schemas/RaftConfigDidYouMean'}
         keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
+        usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
         trial: {$ref: '#/components/schemas/RaftConfigTrialStep'}
         planned: {$ref: '#/components/schemas/RaftConfigPlanned'}
         cancelled: {$ref: '#/components/schemas/RaftConfigCancelled'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
+        partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
@@ -2549,6 +2763,7 @@ components:
         didYouMean: {$ref: '#/components/schemas/RaftConfigDidYouMean'}
         keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
+        usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
         shadowedBy:
@@ -2656,6 +2871,7 @@ components:
           description: Missing if the request is repeated after its revision was dropped from the history.
           items: {$ref: '#/components/schemas/RaftConfigChange'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
+        partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
@@ -2705,6 +2921,7 @@ components:
         needsApproval: {type: boolean, description: '`true` in a dry run of an import that would become a proposal, otherwise missing.'}
         trial: {$ref: '#/components/schemas/RaftConfigTrialStep'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
+        partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
@@ -2726,6 +2943,7 @@ components:
         trial: {$ref: '#/components/schemas/RaftConfigTrialStep'}
         cancelled: {$ref: '#/components/schemas/RaftConfigCancelled'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
+        partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}

@@ -84,7 +84,7 @@ public final class Rights {
     }
 
     /** Whether the caller has this right for all names that begin with {@code start}, which may end within a segment. */
-    boolean coverAll(Right right, String start) {
+    public boolean coverAll(Right right, String start) {
         return prefixes(right).stream()
                 .anyMatch(prefix -> Name.isBelow(prefix, start) && !(start.equals(prefix) && isOpen(prefix)));
     }

@@ -91,7 +91,7 @@ public final class Members {
     }
 
     /** @throws Problem on a follower, which does not know the members */
-    static Cluster requireMember(Node node) {
+    public static Cluster requireMember(Node node) {
         Cluster cluster = node.cluster();
         if (cluster == null) {
             throw Problem.conflict("This node is a follower. Send the request to a member");

@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.schema;
+package io.quarkiverse.raftconfig.usage;
 
 import java.util.Locale;
 

@@ -1,0 +1,119 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.node.Node;
+import io.quarkiverse.raftconfig.secrets.Encryption;
+import io.quarkiverse.raftconfig.source.LiveParts;
+import io.quarkiverse.raftconfig.state.ClearState;
+import io.quarkiverse.raftconfig.usage.Verdict;
+
+/**
+ * Answers what other nodes ask the application on this one (ADR 0104). Thread-safe.
+ *
+ * <pre>
+ * wait for the member's revision → types → usage of each name → linearizable read → next start
+ * </pre>
+ *
+ * Shortly before the timeout, it answers with the steps that are done, and the verdict is incomplete.
+ */
+final class InquiryAnswers {
+    /** A validator of the application may hang. With so many late checks, no further one of the next start begins. */
+    private static final int LATE_MAX = 8;
+
+    private final Node node;
+    private final Encryption encryption;
+    private final LiveParts parts;
+    private final Function<Inquiry, InquiryChecks> checksOf;
+    private final Executor workers;
+    private final BiConsumer<Duration, Runnable> timer;
+    private final AtomicInteger late = new AtomicInteger();
+
+    /**
+     * @param checksOf may block, and throws while the application starts
+     * @param workers may block
+     * @param timer runs a task that does not block after a delay
+     */
+    InquiryAnswers(Node node, Encryption encryption, LiveParts parts, Function<Inquiry, InquiryChecks> checksOf,
+            Executor workers, BiConsumer<Duration, Runnable> timer) {
+        this.node = node;
+        this.encryption = encryption;
+        this.parts = parts;
+        this.checksOf = checksOf;
+        this.workers = workers;
+        this.timer = timer;
+    }
+
+    CompletionStage<Reply.Checked> answer(Inquiry inquiry, long timeoutMillis) {
+        AtomicReference<@Nullable Verdict> soFar = new AtomicReference<>();
+        CompletableFuture<Reply.Checked> whole = node.awaitRevision(inquiry.revision(), Math.max(1, timeoutMillis / 4))
+                .handle((state, failure) -> failure == null)
+                .thenComposeAsync(isRecent -> check(checksOf.apply(inquiry), isRecent, soFar::set, timeoutMillis), workers)
+                .toCompletableFuture();
+        CompletableFuture<Reply.Checked> inTime = whole.copy();
+        timer.accept(Duration.ofMillis(timeoutMillis - timeoutMillis / 5), () -> {
+            Verdict verdict = soFar.get();
+            if (verdict != null && inTime.complete(accepted(verdict))) {
+                late.incrementAndGet();
+                var unused = whole.whenComplete((done, failure) -> late.decrementAndGet());
+            }
+        });
+        return inTime;
+    }
+
+    /** @param isRecent whether this node has the revision of the member */
+    private CompletionStage<Reply.Checked> check(InquiryChecks checks, boolean isRecent, Consumer<Verdict> soFar,
+            long timeoutMillis) {
+        if (checks.inquiry().topic() == Inquiry.Topic.SCHEMA) {
+            return CompletableFuture.completedFuture(
+                    new Reply.Checked(List.of(), Verdict.NONE, checks.usages().describe(checks.checks().values())));
+        } else if (checks.inquiry().topic() == Inquiry.Topic.USAGE) {
+            return CompletableFuture.completedFuture(accepted(new Verdict(isRecent, checks.findingsNow(parts.stale()))));
+        }
+        List<Violation> problems = checks.problemsOfValues(encryption.clear(node.state()));
+        if (!problems.stream().allMatch(checks::isOfPlaceholder)) {
+            return CompletableFuture.completedFuture(rejected(problems, checks));
+        }
+        soFar.accept(Verdict.NONE);
+        Verdict partial = new Verdict(false, checks.findingsAfterWrite());
+        Verdict verdict = new Verdict(isRecent && problems.isEmpty(), partial.findings());
+        soFar.accept(partial);
+        if (!checks.mayPreventNextStart()) {
+            return CompletableFuture.completedFuture(accepted(verdict));
+        } else if (late.get() >= LATE_MAX) {
+            return CompletableFuture.completedFuture(accepted(partial));
+        }
+        return node.readLinearizable(timeoutMillis).thenApplyAsync(read -> {
+            ClearState state = encryption.clear(read);
+            List<Violation> ofStart = checks.problemsOfNextStart(state);
+            if (ofStart.isEmpty()) {
+                return accepted(verdict);
+            }
+            return ofStart.stream().allMatch(checks::isOfPlaceholder) || checks.mayGoBack(state) ? accepted(partial)
+                    : rejected(ofStart, checks);
+        }, workers).exceptionally(failure -> accepted(partial));
+    }
+
+    private static Reply.Checked accepted(Verdict verdict) {
+        return new Reply.Checked(List.of(), verdict, null);
+    }
+
+    private static Reply.Checked rejected(List<Violation> problems, InquiryChecks checks) {
+        return new Reply.Checked(problems.stream().filter(it -> !checks.isOfPlaceholder(it))
+                .map(it -> new Reply.Problem(it.name(), it.message())).toList());
+    }
+}

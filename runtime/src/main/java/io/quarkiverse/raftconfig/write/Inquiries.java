@@ -1,0 +1,56 @@
+package io.quarkiverse.raftconfig.write;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.state.InternalNames;
+import io.quarkiverse.raftconfig.state.Outcome;
+import io.quarkiverse.raftconfig.state.Plans;
+import io.quarkiverse.raftconfig.state.Transaction;
+import io.quarkiverse.raftconfig.state.Transaction.Change;
+
+/** {@link Rule#OTHER_APPLICATIONS}: what they are asked about a write. */
+final class Inquiries {
+    private Inquiries() {
+    }
+
+    /** @param isSecret true for the names whose values the other applications must not get */
+    static Inquiry of(Write write, Basis basis, Predicate<String> isSecret) {
+        Transaction transaction = write.transaction();
+        boolean comparesFail = !transaction.compares().isEmpty()
+                && basis.preview(transaction) instanceof Outcome.Applied outcome && !outcome.succeeded();
+        List<Change> changes = Stream.concat((comparesFail ? transaction.otherwise() : transaction.changes()).stream(),
+                write.internal().stream().filter(it -> Plans.isPlan(it.name()))).toList();
+        List<Change> otherwise = comparesFail ? transaction.changes() : transaction.otherwise();
+        // Of a plan, only the name matters.
+        SortedSet<String> hidden = Stream.concat(changes.stream(), otherwise.stream()).map(Change::name)
+                .filter(name -> InternalNames.contain(name) || isSecret.test(name))
+                .collect(Collectors.toCollection(TreeSet::new));
+        return new Inquiry(topic(write, basis), basis.stored().revision(), sent(changes, hidden), sent(otherwise, hidden),
+                hidden,
+                write.schedule().until() != null, write.target() instanceof Target.OpenProposal open ? open.revision() : 0);
+    }
+
+    /** The other applications make the checks that the {@link Policy} requires of this one. */
+    private static Inquiry.Topic topic(Write write, Basis basis) {
+        if (write.origin() == Write.Origin.FOLLOWER) {
+            return Undo.goesBack(write, basis) ? Inquiry.Topic.TYPES : Inquiry.Topic.NEW_VALUES;
+        } else if (write.kind() == Write.Kind.CHANGE || write.kind() == Write.Kind.IMPORT) {
+            return Inquiry.Topic.NEW_VALUES;
+        }
+        return Policy.requires(Rule.NEXT_START, write) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.TYPES;
+    }
+
+    private static List<Change> sent(List<Change> changes, Set<String> hidden) {
+        return changes.stream().map(it -> new Change(it.name(),
+                it.value() != null && hidden.contains(it.name()) ? SecretWrites.PLACEHOLDER : it.value(), Expectation.none()))
+                .toList();
+    }
+}
