@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.follow;
 
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,13 +17,11 @@ import io.quarkiverse.raftconfig.usage.Verdict;
  *
  * @param unchecked the applications that have no running instance, could not be asked, or did not answer in time
  * @param partlyChecked the applications that have made only some of their checks
- * @param byBuild has each build that may read one of the names; null if it is not known who does
+ * @param byBuild has each build that may read one of the names; null if nobody was asked
  */
 public record Verdicts(List<String> unchecked, List<String> partlyChecked, @Nullable SortedMap<Build, Verdict> byBuild) {
 
     public static final Verdicts NOT_ASKED = new Verdicts(List.of(), List.of(), null);
-    /** No other application reads the names. */
-    public static final Verdicts OF_NOBODY = new Verdicts(List.of(), List.of(), Collections.emptySortedMap());
 
     public Verdicts {
         unchecked = List.copyOf(unchecked);

@@ -28,9 +28,14 @@ record ApplicationChecks(Schema schema, PropertyUses uses, DeclaredValues values
         Predicate<String> isProfileOfAnother, boolean storesSettingsOfOthers) implements ValueRules {
     @Override
     public boolean isOfAnotherApplication(String name) {
+        String profile = possibleApplication(name);
+        return profile != null && isProfileOfAnother.test(profile);
+    }
+
+    /** The profile of {@code name} if it can stand for another application; otherwise null. */
+    private @Nullable String possibleApplication(String name) {
         String profile = Name.of(name).profile();
-        return profile != null && uses.isOfInactiveProfile(name) && PropertyName.canNameApplication(profile)
-                && isProfileOfAnother.test(profile);
+        return profile != null && uses.isOfInactiveProfile(name) && PropertyName.canNameApplication(profile) ? profile : null;
     }
 
     @Override
@@ -40,7 +45,8 @@ record ApplicationChecks(Schema schema, PropertyUses uses, DeclaredValues values
 
     @Override
     public List<String> problemsWhereDeclared(String name, String value) {
-        return isOfAnotherApplication(name) ? List.of() : values.problemsWhereDeclared(name, value);
+        // The store has accepted it before, perhaps for an application that is down now.
+        return possibleApplication(name) != null ? List.of() : values.problemsWhereDeclared(name, value);
     }
 
     @Override

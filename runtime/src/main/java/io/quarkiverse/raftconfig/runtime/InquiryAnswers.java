@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.follow.Inquiry;
 import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.node.Node;
+import io.quarkiverse.raftconfig.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.secrets.Encryption;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.state.ClearState;
@@ -32,7 +34,7 @@ import io.quarkiverse.raftconfig.usage.Verdict;
  * Shortly before the timeout, it answers with the steps that are done, and the verdict is incomplete.
  */
 final class InquiryAnswers {
-    /** A validator of the application may hang. With so many late checks, no further one of the next start begins. */
+    /** A validator of the application may hang. With so many late checks, no further one takes a thread. */
     private static final int LATE_MAX = 8;
 
     private final Node node;
@@ -59,6 +61,9 @@ final class InquiryAnswers {
     }
 
     CompletionStage<Reply.Checked> answer(Inquiry inquiry, long timeoutMillis) {
+        if (late.get() >= LATE_MAX) {
+            return CompletableFuture.failedFuture(new IllegalStateException("earlier checks have not ended"));
+        }
         AtomicReference<@Nullable Verdict> soFar = new AtomicReference<>();
         CompletableFuture<Reply.Checked> whole = node.awaitRevision(inquiry.revision(), Math.max(1, timeoutMillis / 4))
                 .handle((state, failure) -> failure == null)
@@ -67,7 +72,10 @@ final class InquiryAnswers {
         CompletableFuture<Reply.Checked> inTime = whole.copy();
         timer.accept(Duration.ofMillis(timeoutMillis - timeoutMillis / 5), () -> {
             Verdict verdict = soFar.get();
-            if (verdict != null && inTime.complete(accepted(verdict))) {
+            if (verdict != null) {
+                inTime.complete(accepted(verdict));
+            }
+            if (!whole.isDone()) {
                 late.incrementAndGet();
                 var unused = whole.whenComplete((done, failure) -> late.decrementAndGet());
             }
@@ -80,7 +88,7 @@ final class InquiryAnswers {
             long timeoutMillis) {
         if (checks.inquiry().topic() == Inquiry.Topic.SCHEMA) {
             return CompletableFuture.completedFuture(
-                    new Reply.Checked(List.of(), Verdict.NONE, checks.usages().describe(checks.checks().values())));
+                    new Reply.Checked(List.of(), Verdict.NONE, checks.describe()));
         } else if (checks.inquiry().topic() == Inquiry.Topic.USAGE) {
             return CompletableFuture.completedFuture(accepted(new Verdict(isRecent, checks.findingsNow(parts.stale()))));
         }
@@ -94,18 +102,21 @@ final class InquiryAnswers {
         soFar.accept(partial);
         if (!checks.mayPreventNextStart()) {
             return CompletableFuture.completedFuture(accepted(verdict));
-        } else if (late.get() >= LATE_MAX) {
-            return CompletableFuture.completedFuture(accepted(partial));
         }
         return node.readLinearizable(timeoutMillis).thenApplyAsync(read -> {
             ClearState state = encryption.clear(read);
-            List<Violation> ofStart = checks.problemsOfNextStart(state);
+            List<Violation> ofStart = checks.problemsOfNextStart(state, problems);
             if (ofStart.isEmpty()) {
                 return accepted(verdict);
             }
             return ofStart.stream().allMatch(checks::isOfPlaceholder) || checks.mayGoBack(state) ? accepted(partial)
                     : rejected(ofStart, checks);
-        }, workers).exceptionally(failure -> accepted(partial));
+        }, workers).exceptionally(failure -> {
+            // The message may contain a value.
+            RaftConfigLog.LOG.debugf("The next start was not checked: %s",
+                    RequestFailedException.unwrapped(failure).getClass());
+            return accepted(partial);
+        });
     }
 
     private static Reply.Checked accepted(Verdict verdict) {

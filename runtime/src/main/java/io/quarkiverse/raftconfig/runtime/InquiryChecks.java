@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.runtime;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkiverse.raftconfig.state.ClearState;
 import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
+import io.quarkiverse.raftconfig.usage.Description;
 import io.quarkiverse.raftconfig.usage.FailedPlace;
 import io.quarkiverse.raftconfig.usage.Finding;
 import io.quarkiverse.raftconfig.usage.Usage;
@@ -29,8 +31,8 @@ import io.quarkiverse.raftconfig.write.StartAfterWrite;
  */
 record InquiryChecks(Inquiry inquiry, ApplicationChecks checks, Usages usages, List<String> profiles, boolean hasName) {
 
-    private static final String PROTECTED = "is protected there. The application must be built with quarkus.raft-config.live, "
-            + "and its schema must list this name";
+    private static final String PROTECTED = "is protected there. A setting of Quarkus must be in its schema, which needs "
+            + "quarkus.raft-config.live. Neither names.protected nor a security setting may have the name";
     private static final String NOT_SECRET = "is a Secret there, but the members would store and show it in clear text. Add the name "
             + "to quarkus.raft-config.names.secret on all nodes";
 
@@ -69,7 +71,8 @@ record InquiryChecks(Inquiry inquiry, ApplicationChecks checks, Usages usages, L
     /** Whether the placeholder of a secret may be the cause. The real value may be fine. */
     boolean isOfPlaceholder(Violation problem) {
         return Stream.concat(inquiry.changes().stream(), inquiry.otherwise().stream())
-                .filter(it -> it.value() != null && inquiry.secrets().contains(it.name())).map(Change::name)
+                .filter(it -> it.value() != null && isActive(it.name()) && inquiry.secrets().contains(it.name()))
+                .map(Change::name)
                 .anyMatch(name -> name.equals(problem.name()) || Name.of(name).withoutProfile().equals(problem.name()));
     }
 
@@ -79,14 +82,28 @@ record InquiryChecks(Inquiry inquiry, ApplicationChecks checks, Usages usages, L
                 && visible(inquiry.changes()).stream().anyMatch(checks::mayPreventNextStart);
     }
 
-    List<Violation> problemsOfNextStart(ClearState state) {
-        return new StartAfterWrite(checks).problems(inquiry.changes(), inquiry.isTemporary(), state);
+    /** @param unfit the problems of placeholders. With these, a whole mapping would fail, so they are left out */
+    List<Violation> problemsOfNextStart(ClearState state, List<Violation> unfit) {
+        List<Change> changes = inquiry.changes().stream()
+                .filter(change -> unfit.stream().noneMatch(problem -> problem.name().equals(change.name()))).toList();
+        return new StartAfterWrite(checks).problems(changes, inquiry.isTemporary(), state);
     }
 
-    /** Whether the write approves a proposal that had problems when it was made. Then it may be a rollback. */
+    /** Whether the write approves a proposal of earlier values that had problems when it was made: it may be a rollback. */
     boolean mayGoBack(ClearState state) {
-        return inquiry.proposal() > 0 && new StartAfterWrite(checks).isProposedRollback(inquiry.proposal(), inquiry.changes(),
-                inquiry.isTemporary(), state);
+        return inquiry.proposal() > 0 && visible(inquiry.changes()).stream().allMatch(change -> wasStored(change, state))
+                && new StartAfterWrite(checks).isProposedRollback(inquiry.proposal(), inquiry.changes(), inquiry.isTemporary(),
+                        state);
+    }
+
+    private boolean wasStored(Change change, ClearState state) {
+        return inquiry.secrets().contains(change.name()) || state.historyOf(change.name()).stream()
+                .map(revision -> revision.changes().get(0).before())
+                .anyMatch(before -> Objects.equals(change.value(), before == null ? null : before.value()));
+    }
+
+    Description describe() {
+        return usages.describe(checks.values());
     }
 
     /** How the application would use each name after the write. */

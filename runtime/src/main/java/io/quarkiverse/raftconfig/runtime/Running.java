@@ -170,7 +170,7 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
         try {
             InquiryChecks checks = checksOf(Inquiry.of(Inquiry.Topic.NEXT_START, 0, removals));
             checks.findingsAfterWrite();
-            checks.problemsOfNextStart(booting().node().clearState());
+            checks.problemsOfNextStart(booting().node().clearState(), List.of());
         } catch (RuntimeException e) {
             // A command may have ended already.
             RaftConfigLog.LOG.debugf("The checks were not warmed up: %s", e.getClass().getName());

@@ -24,8 +24,7 @@ final class Inquiries {
     /** @param isSecret true for the names whose values the other applications must not get */
     static Inquiry of(Write write, Basis basis, Predicate<String> isSecret) {
         Transaction transaction = write.transaction();
-        boolean comparesFail = !transaction.compares().isEmpty()
-                && basis.preview(transaction) instanceof Outcome.Applied outcome && !outcome.succeeded();
+        boolean comparesFail = comparesFail(transaction, basis);
         List<Change> changes = Stream.concat((comparesFail ? transaction.otherwise() : transaction.changes()).stream(),
                 write.internal().stream().filter(it -> Plans.isPlan(it.name()))).toList();
         List<Change> otherwise = comparesFail ? transaction.changes() : transaction.otherwise();
@@ -36,6 +35,11 @@ final class Inquiries {
         return new Inquiry(topic(write, basis), basis.stored().revision(), sent(changes, hidden), sent(otherwise, hidden),
                 hidden,
                 write.schedule().until() != null, write.target() instanceof Target.OpenProposal open ? open.revision() : 0);
+    }
+
+    static boolean comparesFail(Transaction transaction, Basis basis) {
+        return !transaction.compares().isEmpty() && basis.preview(transaction) instanceof Outcome.Applied outcome
+                && !outcome.succeeded();
     }
 
     /** The other applications make the checks that the {@link Policy} requires of this one. */

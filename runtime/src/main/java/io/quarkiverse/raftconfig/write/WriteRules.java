@@ -45,6 +45,11 @@ public record WriteRules(WriteLimits limits, ValueRules values, Encryption encry
         return names().isTriedFirst(name) && !values.needsRestart(name);
     }
 
+    /** Whether a property with this name can get a value. */
+    public boolean canStore(String name) {
+        return nameProblem(new Change(name, "", Expectation.none())) == null;
+    }
+
     /** Why an import can't contain {@code change}; null if it can. */
     public @Nullable String problem(Change change) {
         Change meant = InternalNames.meant(change);

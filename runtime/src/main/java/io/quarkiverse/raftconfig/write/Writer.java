@@ -150,7 +150,7 @@ public final class Writer {
         Write write = attempt.write;
         // A follower itself makes the read for its dry run.
         boolean needsRead = write.target() != null || rules.needCurrentState(write)
-                || (write.isOnlyChecked() && write.origin() != Write.Origin.FOLLOWER) || hasBranchesForOthers(write);
+                || (write.isOnlyChecked() && write.origin() != Write.Origin.FOLLOWER) || isBranchUnclear(write, local);
         boolean isKnownRetry = retries.mayBeOne(write, local);
         if (!needsRead && !isKnownRetry) {
             return next.apply(local);
@@ -161,10 +161,15 @@ public final class Writer {
                 .thenComposeAsync(state -> next.apply(basis(state)), attempt.others);
     }
 
-    /** Only the current state shows which branch the other applications must be able to start with. */
-    private boolean hasBranchesForOthers(Write write) {
-        return !write.transaction().compares().isEmpty() && Policy.requires(Rule.OTHER_APPLICATIONS, write)
-                && node.cluster() != null && node.mayMeetOtherBuilds();
+    /**
+     * Whether other applications might check their next start with the wrong branch, because this node lags behind. If they
+     * get the only branch, the check is at worst needless.
+     */
+    private boolean isBranchUnclear(Write write, Basis local) {
+        Transaction transaction = write.transaction();
+        return !transaction.compares().isEmpty() && Policy.requires(Rule.OTHER_APPLICATIONS, write) && node.cluster() != null
+                && node.mayMeetOtherBuilds()
+                && (!transaction.otherwise().isEmpty() || Inquiries.comparesFail(transaction, local));
     }
 
     private static boolean followsFromState(Write write) {

@@ -1,16 +1,5 @@
 package io.quarkiverse.raftconfig.follow;
 
-import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.state.Transaction.Change;
-import io.quarkiverse.raftconfig.usage.Description;
-import io.quarkiverse.raftconfig.usage.Effect;
-import io.quarkiverse.raftconfig.usage.FailedPlace;
-import io.quarkiverse.raftconfig.usage.Finding;
-import io.quarkiverse.raftconfig.usage.Usage;
-import io.quarkiverse.raftconfig.usage.Verdict;
-import java.util.TreeMap;
-import java.util.TreeSet;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -21,15 +10,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.codec.MalformedException;
 import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.core.ClusterId;
+import io.quarkiverse.raftconfig.state.Transaction.Change;
+import io.quarkiverse.raftconfig.usage.Description;
+import io.quarkiverse.raftconfig.usage.Effect;
+import io.quarkiverse.raftconfig.usage.FailedPlace;
+import io.quarkiverse.raftconfig.usage.Finding;
+import io.quarkiverse.raftconfig.usage.Usage;
+import io.quarkiverse.raftconfig.usage.Verdict;
 
 /** The bytes between a follower and its source. Other versions read what these tests pin down: add, don't change. */
 class FrameCodecTest {
@@ -106,35 +105,40 @@ class FrameCodecTest {
         Build build = new Build("a", "bc", List.of("a", "p"));
         FailedPlace failed = new FailedPlace("b", "no");
         Usage usage = new Usage(Effect.RESTART, List.of("k"), List.of("i"), "y", new Usage.Shadow("X", "e", 300));
-        Verdict verdict = new Verdict(true, new TreeMap<>(Map.of("x", new Finding(usage, true, null, "u", false, List.of(failed)))));
+        Verdict verdict = new Verdict(true,
+                new TreeMap<>(Map.of("x", new Finding(usage, true, null, "u", false, List.of(failed)))));
         Inquiry inquiry = new Inquiry(Inquiry.Topic.NEW_VALUES, 7, List.of(new Change("x", "1", Expectation.none())),
                 List.of(new Change("y", null, Expectation.none())), new TreeSet<>(List.of("x")), true, 6);
         Description description = new Description(
-                List.of(new Description.Declared("x", "t", "a", true, Effect.LIVE, "b", false, true, List.of("c"), List.of("v"))),
+                List.of(new Description.Declared("x", "t", "a", true, Effect.LIVE, "b", false, true, List.of("c"),
+                        List.of("v"))),
                 List.of(new Description.Mapping("p", "m")));
         Map<Frame, String> golden = new LinkedHashMap<>();
         golden.put(new Frame.Ask(8, 9, new Question.Check(build, BYTES, inquiry)),
-"00 02 04 0000005a "
- + "0000000000000008 0000000000000009 04 00000001 61 00000006 626320612c70 00000002 0a0b "
- + "04 0000000000000007 00000001 00000001 78 01 00000001 31 00000001 00000001 79 00 "
- + "00000001 00000001 78 01 0000000000000006 ");
+                "00 02 04 0000005a "
+                        + "0000000000000008 0000000000000009 04 00000001 61 00000006 626320612c70 00000002 0a0b "
+                        + "04 0000000000000007 00000001 00000001 78 01 00000001 31 00000001 00000001 79 00 "
+                        + "00000001 00000001 78 01 0000000000000006 ");
         golden.put(new Frame.Answer(8, new Reply.Checked(List.of(), verdict, description)),
-"00 02 08 00000094 "
- + "0000000000000008 05 00000000 "
- + "01 00000001 00000001 78 01 00000001 00000001 6b 00000001 00000001 69 01 00000001 79 "
- + "01 00000001 58 00000001 65 0000012c 01 00 01 00000001 75 00 00000001 00000001 62 00000002 6e6f "
- + "01 00000001 00000001 78 00000001 74 00000001 61 01 00 00000001 62 00 01 "
- + "00000001 00000001 63 00000001 00000001 76 00000001 00000001 70 00000001 6d ");
-        golden.put(new Frame.Answer(8, new Reply.ReadAt(PLACE, new Verdicts(List.of(), List.of("a"), new TreeMap<>(Map.of(build, Verdict.NONE))))),
-"00 03 08 00000046 "
- + "0000000000000008 02 "
- + PLACE_HEX
- + "00000000 00000001 00000001 61 00000001 00000001 61 00000006 626320612c70 00 00000000 ");
+                "00 02 08 00000094 "
+                        + "0000000000000008 05 00000000 "
+                        + "01 00000001 00000001 78 01 00000001 00000001 6b 00000001 00000001 69 01 00000001 79 "
+                        + "01 00000001 58 00000001 65 0000012c 01 00 01 00000001 75 00 00000001 00000001 62 00000002 6e6f "
+                        + "01 00000001 00000001 78 00000001 74 00000001 61 01 00 00000001 62 00 01 "
+                        + "00000001 00000001 63 00000001 00000001 76 00000001 00000001 70 00000001 6d ");
+        golden.put(
+                new Frame.Answer(8,
+                        new Reply.ReadAt(PLACE,
+                                new Verdicts(List.of(), List.of("a"), new TreeMap<>(Map.of(build, Verdict.NONE))))),
+                "00 03 08 00000046 "
+                        + "0000000000000008 02 "
+                        + PLACE_HEX
+                        + "00000000 00000001 00000001 61 00000001 00000001 61 00000006 626320612c70 00 00000000 ");
         golden.put(Frame.Census.of(build, Instances.one("n", 7, List.of("x"), List.of(failed))),
-"00 01 0d 0000005c "
- + "00000001 00000001 61 00000006 626320612c70 0000000000000001 0000000000000007 "
- + "0000000000000001 00000001 00000001 78 0000000000000001 00000001 00000001 6e "
- + "00000001 00000001 62 00000002 6e6f 0000000000000001 ");
+                "00 01 0d 0000005c "
+                        + "00000001 00000001 61 00000006 626320612c70 0000000000000001 0000000000000007 "
+                        + "0000000000000001 00000001 00000001 78 0000000000000001 00000001 00000001 6e "
+                        + "00000001 00000001 62 00000002 6e6f 0000000000000001 ");
         return golden;
     }
 

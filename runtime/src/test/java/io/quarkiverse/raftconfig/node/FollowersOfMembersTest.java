@@ -71,7 +71,7 @@ class FollowersOfMembersTest {
         assertThat(checked.verdicts().unchecked()).isEmpty();
         assertThat(checked.violations()).extracting(Violation::message).containsExactly(
                 "can't be used by the application orders: it is asked as a follower",
-                "can't be used by the application shop: it is asked as a member");
+                "can't be used by the application shop (build 2): it is asked as a member");
         assertThat(asked).containsExactlyInAnyOrder(new Build("shop", "2"), new Build("orders", "1"));
 
         // when that member is gone, then there is nobody to ask
@@ -82,7 +82,7 @@ class FollowersOfMembersTest {
         // when it comes back, but its application has not started yet, then this is reported
         cluster.start(members.get(2));
         cluster.time().passMillis(5_000);
-        assertThat(check(members.get(0))).isEqualTo(new Checked(List.of(), Verdicts.OF_NOBODY.alsoUnchecked(List.of("unknown"))));
+        assertThat(check(members.get(0)).verdicts().unchecked()).containsExactly("unknown");
     }
 
     @Test

@@ -1,9 +1,5 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.follow.Inquiry;
-import io.quarkiverse.raftconfig.follow.Reply;
-import io.quarkiverse.raftconfig.schema.Usages;
-
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.lang.reflect.Field;
@@ -26,13 +22,15 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.client.UniConfigStore;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.Role;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Frame;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Instances;
+import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.RaftNode;
@@ -59,6 +57,7 @@ import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Readers;
 import io.quarkiverse.raftconfig.schema.Schema;
 import io.quarkiverse.raftconfig.schema.SchemaText;
+import io.quarkiverse.raftconfig.schema.Usages;
 import io.quarkiverse.raftconfig.secrets.Encryption;
 import io.quarkiverse.raftconfig.secrets.Keyring;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
@@ -68,15 +67,12 @@ import io.quarkiverse.raftconfig.source.LiveValues;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.source.Shadows;
-import io.quarkiverse.raftconfig.state.ImaginedState;
 import io.quarkiverse.raftconfig.state.InternalNames;
 import io.quarkiverse.raftconfig.state.PublishedState;
-import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
 import io.quarkiverse.raftconfig.trial.Look;
 import io.quarkiverse.raftconfig.write.CheckedFollowersWrites;
 import io.quarkiverse.raftconfig.write.DuePlans;
-import io.quarkiverse.raftconfig.write.ValueRules;
 import io.quarkiverse.raftconfig.write.WriteLimits;
 import io.quarkiverse.raftconfig.write.WriteRules;
 import io.smallrye.config.ConfigValidator;
@@ -122,10 +118,13 @@ public final class WiredNode {
                 deployment.approved(), schema.declaredNames(InternalNames::propertyOf));
         encryption = new Encryption(id(), KEYS, names, Map::of);
         shown = new ShownState(node, encryption, loop::execute);
-        RaftConfigSource source = new RaftConfigSource(shown::now, names::isProtected, name -> false,
-                new Forms(schema::isMap, schema::isMappedMap, schema::isSingle), 270, true, loop::execute);
+        List<String> profiles = List.of(deployment.name(), PROFILE);
+        Forms forms = new Forms(schema::isMap, schema::isMappedMap, schema::isSingle);
+        RaftConfigSource source = new RaftConfigSource(shown::now, names::isProtected, name -> false, forms, 270, true,
+                loop::execute);
         ReadsInterceptor reads = new ReadsInterceptor();
-        config = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile(PROFILE).withSources(source)
+        config = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile(PROFILE + "," + deployment.name())
+                .withSources(source)
                 .withInterceptors(reads).withDefaultValues(deployment.defaults()).build();
         ClassLoader application = getClass().getClassLoader();
         DeclaredValues values = new DeclaredValues(schema, config, ConfigRecipe.PLAIN, VALIDATOR, application);
@@ -134,23 +133,28 @@ public final class WiredNode {
                 new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY));
         Keepers keepers = new Keepers(schema, reads.reads(), readers, parts,
                 new Keepers.Start(shown.now().imagined(), Set.of(), false));
-        PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, List.of(PROFILE), parts, keepers);
+        PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, profiles, parts, keepers);
         ImaginedConfig imagined = new ImaginedConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application);
         OldValues oldValues = new OldValues(schema, uses, keepers, reads.reads(), imagined, shown::now);
         uses.startHasEnded(loop::execute);
         NextStart start = new NextStart(schema, uses, imagined, values, ConfigValidator.EMPTY);
-        ApplicationChecks checks = new ApplicationChecks(schema, uses, values, start, node::isProfileOfAnother, false);
+        ApplicationChecks checks = new ApplicationChecks(schema, uses, values, start, profile -> true, true);
         Usages usages = new Usages(schema, uses, oldValues, new Shadows(config, source), names);
-        Build build = new Build(deployment.name(), schema.fingerprint(), List.of(PROFILE));
+        Build build = new Build(deployment.name(), schema.fingerprint(), profiles);
         client = new ConfigClient(node, new WriteRules(WriteLimits.DEFAULTS, checks, encryption),
                 new OnLoop(loop::execute), 100);
-        api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), usages, values, build, parts, WatchTimes.DEFAULTS,
+        api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), usages, values, build, parts,
+                WatchTimes.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true), new DiskSpace(null),
                 new ExtensionVersion("test"));
         InquiryAnswers answers = new InquiryAnswers(node, encryption, parts,
-                inquiry -> new InquiryChecks(inquiry, checks, usages, build.profiles(), false), loop::execute,
+                inquiry -> new InquiryChecks(inquiry, checks, usages, profiles, true), loop::execute,
                 (delay, task) -> loop.schedule(delay.toMillis(), task));
-        node.runs(new InTrials(new ApplicationHere(build, uses, answers, CompletableFuture::new, shown, parts, null), schema, values, config));
+        node.runs(new InTrials(
+                new ApplicationHere(build, uses, answers,
+                        () -> CompletableFuture.completedFuture(Instances.of(1, node.state().revision())), shown, parts, null),
+                schema,
+                values, config));
         makePlannedChanges();
     }
 
@@ -275,7 +279,7 @@ public final class WiredNode {
 
         @Override
         public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
-return here.judge(inquiry, timeoutMillis);
+            return here.judge(inquiry, timeoutMillis);
         }
 
         @Override

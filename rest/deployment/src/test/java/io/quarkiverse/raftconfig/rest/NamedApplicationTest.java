@@ -81,8 +81,9 @@ class NamedApplicationTest {
             .overrideConfigKey("quarkus.rest-client.bank.url", "http://127.0.0.1:1")
             .overrideConfigKey("quarkus.http.auth.permission.closed.paths", "${closed:/closed}")
             .overrideConfigKey("quarkus.http.auth.permission.closed.policy", "deny")
+            .overrideConfigKey("quarkus.raft-config.rights.prefixes.\"%billing.\".read", "billing")
             .overrideConfigKey("%test.banner", "file"),
-            Map.of("ann", "raft-config-admin", "bob", "raft-config-admin", "team", "orders"))
+            Map.of("ann", "raft-config-admin", "bob", "raft-config-admin", "team", "orders", "other", "billing"))
             .setForcedDependencies(List.of(
                     Dependency.of("io.quarkus", "quarkus-elytron-security-properties-file", Version.getVersion()),
                     Dependency.of("io.quarkus", "quarkus-rest-client-jackson", Version.getVersion())));
@@ -152,6 +153,27 @@ class NamedApplicationTest {
         catchUp();
         assertThat(banner.get()).isEqualTo("shared");
         assertThat(sign.text()).isEqualTo("shared []");
+    }
+
+    @Test
+    void aTeamSeesOnlyItsApplicationAndItsOwnProperties() {
+        write(Map.of("banner", "shared", "%orders.banner", "own", "%orders.depot.mode", "new", "%billing.banner", "other"));
+
+        by("team").get(API + "applications").then().body("applications.name", contains("orders"))
+                .body("applications[0].builds[0].restartPending.names", hasItem("depot.mode"));
+        by("other").get(API + "applications").then().body("applications", empty());
+        by("other").get(API + "applications/orders/schema").then().statusCode(403);
+        by("other").get(API + "applications/orders/effective").then().statusCode(403);
+        by("other").get(API + "applications/billing/schema").then().statusCode(404);
+        by("team").get(API + "applications/orders/schema").then().body("declarations",
+                equalTo(by("ann").get(API + "schema").path("declarations")));
+        by("team").get(API + "applications/orders/effective?prefix=banner").then().body("properties.name",
+                contains("%orders.banner"));
+
+        String next = by("ann").get(API + "applications/orders/effective?limit=2").then()
+                .body("properties.effective", contains(true, true)).extract().path("next");
+        by("ann").get(API + "applications/orders/effective?after=" + next).then().body("properties.effective", contains(false))
+                .body("properties.shadowedBy.name", contains("%orders.banner"));
     }
 
     @Test

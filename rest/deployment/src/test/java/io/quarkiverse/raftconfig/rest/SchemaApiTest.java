@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.rest;
 
-import io.quarkiverse.raftconfig.follow.Inquiry;
-
 import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.when;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,6 +52,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.follow.Inquiry;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.RaftNode;
 import io.quarkiverse.raftconfig.state.Outcome;

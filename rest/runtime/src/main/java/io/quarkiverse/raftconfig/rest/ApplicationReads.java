@@ -114,7 +114,8 @@ record ApplicationReads(Node node, NameRules names) {
     }
 
     private static Problem noAnswer(Build build) {
-        return Problem.conflict("The application " + Checks.printable(build.application()) + " has not answered. It is busy or "
-                + "behind, or it or a node on the way has an earlier version of the extension. Try again, or upgrade these nodes");
+        return Problem
+                .conflict("The application " + Checks.printable(build.application()) + " has not answered. If it is busy, "
+                        + "try again. If it or a node on the way has an earlier version of the extension, upgrade that");
     }
 }

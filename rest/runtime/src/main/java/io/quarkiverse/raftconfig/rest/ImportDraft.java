@@ -66,7 +66,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         });
         FileChanges found = options.skipsRefused() ? possible.withoutHalves(client, uses) : possible;
         found.requireValues(file, secrets);
-        List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), found.changes());
+        List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), found.changes(), rules);
         if (marks == null) {
             return new ImportDraft(file, table, found, List.of(), file.request().comment(), List.of(), missing);
         }

@@ -108,7 +108,7 @@ final class ImportText {
             notes.add("used by " + PropertyName.shortened(users, application -> application));
         }
         if (change.has("shadowedBy")) {
-            notes.add("overridden by another source");
+            notes.add("overridden");
         }
         if (change.has("didYouMean")) {
             notes.add("did you mean " + change.path("didYouMean").asText() + "?");

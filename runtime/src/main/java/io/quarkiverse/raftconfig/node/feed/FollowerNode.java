@@ -221,7 +221,7 @@ public final class FollowerNode implements Node {
     /** Members ask the other applications when they get the write. */
     @Override
     public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
-        return CompletableFuture.completedFuture(new Checked(List.of(), Verdicts.NOT_ASKED));
+        return CompletableFuture.completedFuture(Checked.BY_NOBODY);
     }
 
     private void show(Standing now) {

@@ -38,7 +38,7 @@ import io.quarkiverse.raftconfig.ports.Loop;
  */
 public final class Applications {
     static final long ANSWER_MILLIS_MAX = 1_000;
-    /** A build that did not answer in time is only asked about its own names for so long. */
+    /** A build that did not answer in time is only asked about writes with its own names for so long. */
     private static final long SILENT_MILLIS = 30_000;
     /** More are not checked: they would have to be sent to every application. */
     private static final int VALUES_BYTES_MAX = 1 << 20;
@@ -116,10 +116,10 @@ public final class Applications {
             long timeoutMillis) {
         Build here = ownBuild();
         // In the store of one application, a profile that nobody has belongs to another environment.
-        boolean isShared = !here.equals(Build.UNKNOWN)
+        boolean reportsAbsent = !here.equals(Build.UNKNOWN)
                 && (followers.get() != Followers.NONE || here.profiles().contains(here.application()));
         SortedSet<Build> builds = builds(isForFollower);
-        if (builds.isEmpty() && !isShared) {
+        if (builds.isEmpty() && !reportsAbsent) {
             return CompletableFuture.completedFuture(Checked.BY_NOBODY);
         } else if (!here.equals(Build.UNKNOWN)) {
             builds.add(here);
@@ -131,7 +131,8 @@ public final class Applications {
             Checked checked = round.result(
                     build -> replies.containsKey(build) ? replies.get(build).join() : Application.NOT_CHECKED,
                     rejecting -> isDryRun || rejections.tryReject(loop.nowMillis(), rejecting));
-            return isShared ? new Checked(checked.violations(), checked.verdicts().alsoUnchecked(round.absent())) : checked;
+            return reportsAbsent ? new Checked(checked.violations(), checked.verdicts().alsoUnchecked(round.absent()))
+                    : checked;
         });
     }
 
@@ -142,7 +143,7 @@ public final class Applications {
         for (Map.Entry<Build, CheckRound.Part> entry : round.parts()) {
             Build build = entry.getKey();
             CheckRound.Part part = entry.getValue();
-            boolean mayAnswer = !build.equals(Build.UNKNOWN) && (!isSilent(build) || round.ownsAll(build));
+            boolean mayAnswer = !build.equals(Build.UNKNOWN) && (!isSilent(build) || round.isOnlyOwner(build));
             if (mayAnswer && part.values().length() <= VALUES_BYTES_MAX && part.bytes() <= leftBytes) {
                 leftBytes -= part.bytes();
                 replies.put(build, ask(new Question.Check(build, part.values(), part.inquiry()), timeoutMillis)

@@ -87,14 +87,11 @@ final class CheckRound {
                 .toList();
     }
 
-    /** Whether {@code build} can delay or reject this write without harm to other applications. */
-    boolean ownsAll(Build build) {
-        return inquiry.names().allMatch(name -> owns(build, name));
-    }
-
-    private boolean owns(Build build, String name) {
-        String profile = Name.of(name).profile();
-        return profile != null && ownsProfile(build, profile);
+    /** Whether the write has own names of {@code build}, and none of another application. Then it may always reject it. */
+    boolean isOnlyOwner(Build build) {
+        return applicationsByProfile.keySet().stream().anyMatch(profile -> ownsProfile(build, profile))
+                && applicationsByProfile.keySet().stream()
+                        .allMatch(profile -> build.has(profile) || !PropertyName.canNameApplication(profile));
     }
 
     /** A profile of this member, such as {@code prod}, is shared. So is one of several applications, unless it names one. */
@@ -125,8 +122,7 @@ final class CheckRound {
         SortedSet<String> partlyChecked = new TreeSet<>();
         SortedMap<Build, Verdict> verdicts = new TreeMap<>();
         boolean isBinding = false;
-        for (Map.Entry<Build, Part> part : parts.entrySet()) {
-            Build build = part.getKey();
+        for (Build build : parts.keySet()) {
             String application = PropertyName.printable(build.application());
             verdicts.put(build, Verdict.NONE);
             if (!(replies.apply(build) instanceof Reply.Checked checked)) {
@@ -139,12 +135,11 @@ final class CheckRound {
             } else {
                 rejecting.add(application);
                 checked.problems().stream().limit(PROBLEMS_MAX).forEach(it -> violations.add(violation(build, it)));
-                // The problem may name a property that is missing, so it is enough that the write has one of its names.
-                isBinding |= build.equals(own) || part.getValue().inquiry().names().anyMatch(name -> owns(build, name));
+                isBinding |= build.equals(own) || isOnlyOwner(build);
             }
         }
-        boolean isOnlyAsked = !inquiry.topic().includes(Inquiry.Topic.TYPES);
-        if (!rejecting.isEmpty() && (isOnlyAsked || (!isBinding && !mayReject.test(rejecting)))) {
+        boolean isAboutUsage = !inquiry.topic().includes(Inquiry.Topic.TYPES);
+        if (!rejecting.isEmpty() && (isAboutUsage || (!isBinding && !mayReject.test(rejecting)))) {
             violations.clear();
             unchecked.addAll(rejecting);
         }

@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.follow.Verdicts;
  * @param violations each names the application that rejects it
  */
 public record Checked(List<Violation> violations, Verdicts verdicts) {
-    public static final Checked BY_NOBODY = new Checked(List.of(), Verdicts.OF_NOBODY);
+    public static final Checked BY_NOBODY = new Checked(List.of(), Verdicts.NOT_ASKED);
 
     public Checked {
         violations = List.copyOf(violations);

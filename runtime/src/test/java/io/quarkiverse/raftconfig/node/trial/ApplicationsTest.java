@@ -176,6 +176,15 @@ class ApplicationsTest implements Followers {
     }
 
     @Test
+    void anApplicationCanNotBlockAWriteWithTheNamesOfAnother() {
+        rejects("orders", "%orders.limit");
+
+        assertRejected(10, "%orders.limit", "%billing.limit");
+
+        assertAcceptedWithout(check("%orders.limit", "%billing.limit"), "orders");
+    }
+
+    @Test
     void anApplicationWithoutAnInstanceIsUnchecked() {
         applications.runs(new Shop());
 

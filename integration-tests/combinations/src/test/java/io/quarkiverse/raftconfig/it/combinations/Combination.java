@@ -24,7 +24,9 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
         LIST_ELEMENT("shop.sizes[1]"),
         WITH_PROFILE("%prod.shop.fee"),
         /** Lists of names, and the prefixes of followers, have only another name of this setting. */
-        OF_REST_CLIENT("quarkus.rest-client.bank.read-timeout");
+        OF_REST_CLIENT("quarkus.rest-client.bank.read-timeout"),
+        /** Only the application {@code orders} has this setting. The members store it because of {@code followers.settings}. */
+        OWN_OF_FOLLOWER("%orders.quarkus.datasource.jdbc.max-size");
 
         final String written;
 
@@ -34,7 +36,11 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
 
         /** The name by which applications read it. */
         String read() {
-            return written.replace("%prod.", "");
+            return written.replaceFirst("^%\\w+\\.", "");
+        }
+
+        boolean isReadOn(String node) {
+            return this != OWN_OF_FOLLOWER || node.startsWith("orders");
         }
     }
 

@@ -56,6 +56,9 @@ class CombinationsTest {
         // followers.md
         FOLLOWERS_WRITE_NO_SECRETS(422, "can't write secrets",
                 it -> it.through() == FOLLOWER && it.name() == SECRET && sendsValue(it)),
+        // checks.md
+        ONLY_MEMBERS_KNOW_WHAT_OTHERS_USE(422, "through a member",
+                it -> it.through() == FOLLOWER && it.name() == Name.OWN_OF_FOLLOWER && it.pipeline() == Pipeline.GUARDED),
         OTHER_APPLICATIONS_CHECK_ALL_BUT_SECRETS(422, "application orders",
                 it -> it.value() == UNUSABLE && it.name() != SECRET);
 

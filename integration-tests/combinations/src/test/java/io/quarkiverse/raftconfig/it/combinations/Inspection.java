@@ -99,7 +99,8 @@ record Inspection(Installation installation, Name name) {
 
     /** Those that are stored now. If their form changes, this fails: then the search for them would find nothing. */
     private static List<String> internalNames(WiredNode node) {
-        List<String> names = node.stored().keySet().stream().filter(it -> !it.matches("(%prod\\.)?(shop|quarkus)\\..*"))
+        List<String> names = node.stored().keySet().stream()
+                .filter(it -> !it.matches("(%orders\\.|%prod\\.)?(shop|quarkus)\\..*"))
                 .toList();
         assertThat(names).allMatch(INTERNAL.asPredicate());
         return names;
@@ -143,7 +144,8 @@ record Inspection(Installation installation, Name name) {
     }
 
     private List<Exchange> requests(String route, WiredNode node, long revision) {
-        String path = route.replace("{name}", name.written).replace("{id}", node.id()).replace("{application}", "shop")
+        String path = route.replace("{name}", name.written).replace("{id}", node.id())
+                .replace("{application}", route.startsWith("applications") ? "orders" : "shop")
                 .replace("{profiles}", "prod").replace("{label}", "shop");
         return switch (route) {
             // It has everything as it is stored.
@@ -168,7 +170,7 @@ record Inspection(Installation installation, Name name) {
 
         Installation restored = installation.emptyOne();
         restored.restore(backup.body().getBytes());
-        Timeline timeline = new Timeline(restored, name.read());
+        Timeline timeline = new Timeline(restored, name.read(), name::isReadOn);
         for (String list : List.of("properties", "proposals")) {
             assertThat(restored.json(restored.leader(), Exchange.get(list)).get(list)).as("restored %s", list)
                     .isEqualTo(installation.json(member, Exchange.get(list)).get(list));

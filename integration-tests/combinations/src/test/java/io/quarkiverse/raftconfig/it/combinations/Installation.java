@@ -102,7 +102,7 @@ final class Installation {
         start(founders);
         assertThat(cluster.node(cluster.leader()).status().membership().featureLevel()).isEqualTo(level.number);
         this.leader = cluster.leader();
-        get(leader().serve(feed, List.of("shop.", "%prod.shop.")));
+        get(leader().serve(feed, List.of("shop.", "%prod.shop.", "%orders.")));
     }
 
     /** An empty cluster of one with the same settings, at the newest level. Its time begins now, and passes independently. */
@@ -138,8 +138,8 @@ final class Installation {
     }
 
     /** The second application, as a follower. */
-    WiredNode startOrders() {
-        return follow(deployment("orders", Integer.class, List.of()));
+    WiredNode startOrders(Declaration... more) {
+        return follow(deployment("orders", Integer.class, List.of(more)));
     }
 
     private WiredNode follow(Deployment deployment) {
@@ -165,11 +165,14 @@ final class Installation {
 
     private Deployment deployment(String application, Class<?> type, List<Declaration> more) {
         List<String> names = Stream.of(Name.values()).map(Name::read).toList();
-        List<String> listed = List.of("shop.*");
+        List<String> listed = List.of("shop.*", "*.max-size");
         boolean isLive = isShopLive || !application.equals("shop");
         return new Deployment(application,
                 Stream.concat(more.stream(),
-                        Stream.concat(names.stream(), Stream.of(OTHER_NAME)).map(it -> declaration(it, type, application))
+                        Stream.concat(names.stream(), Stream.of(OTHER_NAME))
+                                .filter(it -> Name.OWN_OF_FOLLOWER.isReadOn(application)
+                                        || !it.equals(Name.OWN_OF_FOLLOWER.read()))
+                                .map(it -> declaration(it, type, application))
                                 .filter(it -> isLive || !it.has(Trait.SETTING)))
                         .toList(),
                 names.stream().collect(Collectors.toMap(it -> it, it -> DEPLOYED_VALUE)),
@@ -178,10 +181,12 @@ final class Installation {
     }
 
     private static Declaration declaration(String name, Class<?> type, String application) {
+        boolean isOfPool = name.equals(Name.OWN_OF_FOLLOWER.read());
         Declaration declared = new Declaration(name.replace("[1]", "[*]"), ValueType.of(type), false, true, application,
-                "field",
+                isOfPool ? "pool" : "field",
                 false, null, List.of());
-        return name.equals(Name.OF_REST_CLIENT.written) || name.equals(OTHER_NAME) ? declared.with(Trait.SETTING) : declared;
+        return isOfPool || name.equals(Name.OF_REST_CLIENT.written) || name.equals(OTHER_NAME) ? declared.with(Trait.SETTING)
+                : declared;
     }
 
     /** Kills and starts the members that don't lead, one by one. The first has only its log, the second a snapshot. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +60,7 @@ final class Scenario {
         installation.startOrders();
         this.through = (write.through() == Through.MEMBER ? installation.member() : installation.startShopFollower()).id();
         this.request = new Request(write, installation.now(), revision, toRevision);
-        this.timeline = new Timeline(installation, write.name().read());
+        this.timeline = new Timeline(installation, write.name().read(), write.name()::isReadOn);
         this.inspection = new Inspection(installation, write.name());
     }
 
@@ -106,6 +107,9 @@ final class Scenario {
             assertThat(answer.isSuccess()).as("the success of the approval, %s", answer).isTrue();
         }
 
+        if (write.api() == Combination.Api.HTTP) {
+            assertUsers(answer);
+        }
         List<Expected> changes = changes(sentAt, installation.now());
         if (write.timing().beginsLater()) {
             step(OLD_VALUE, changes);
@@ -119,6 +123,14 @@ final class Scenario {
         installation.restartAll();
         installation.passUntil(sentAt.plus(AFTERWARDS));
         timeline.assertIs(OLD_VALUE, changes);
+    }
+
+    private void assertUsers(Answer answer) {
+        JsonNode change = answer.json().findParents("effect").stream()
+                .filter(it -> it.path("name").asText().equals(write.name().written)).findFirst().orElseThrow();
+        assertThat(change.get("effect").asText()).as("the effect in %s", answer).isEqualTo("live");
+        assertThat(change.path("usedBy").findValuesAsText("application")).as("usedBy in %s", answer)
+                .isEqualTo(Stream.of("orders", "shop").filter(write.name()::isReadOn).toList());
     }
 
     /** What the applications must see. A duration counts from the commit, which follows the trial. */
@@ -150,7 +162,7 @@ final class Scenario {
     }
 
     private boolean isTriedByAll() {
-        return installation.nodes().stream()
+        return installation.nodes().stream().filter(it -> write.name().isReadOn(it.id()))
                 .noneMatch(it -> it.config().getValue(write.name().read(), String.class).equals(OLD_VALUE));
     }
 

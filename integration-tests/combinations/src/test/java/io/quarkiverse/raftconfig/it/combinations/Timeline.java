@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
 /** Records which value of one property each application reads, and since when. The record of a node outlasts its restarts. */
 final class Timeline {
     private final Map<String, List<Seen>> byNode = new TreeMap<>();
+
+    private final Map<String, List<Seen>> byOtherNode = new TreeMap<>();
 
     private record Seen(String value, Instant since) {
     }
@@ -27,8 +30,14 @@ final class Timeline {
     }
 
     Timeline(Installation installation, String name) {
+        this(installation, name, node -> true);
+    }
+
+    /** @param isReader false for the nodes that must have the deployed value all the time */
+    Timeline(Installation installation, String name, Predicate<String> isReader) {
         installation.forEachStart(node -> {
-            List<Seen> seen = byNode.computeIfAbsent(node.id(), id -> new ArrayList<>());
+            List<Seen> seen = (isReader.test(node.id()) ? byNode : byOtherNode).computeIfAbsent(node.id(),
+                    id -> new ArrayList<>());
             Runnable read = () -> {
                 String value = node.config().getValue(name, String.class);
                 if (seen.isEmpty() || !seen.get(seen.size() - 1).value().equals(value)) {
@@ -42,6 +51,7 @@ final class Timeline {
 
     /** Each application has read {@code first}, then these changes at their times, and nothing else. */
     void assertIs(@Nullable String first, List<Expected> changes) {
+        assertOthersAreUnchanged();
         List<String> values = new ArrayList<>(List.of(read(first)));
         changes.forEach(it -> values.add(read(it.value())));
         byNode.forEach((node, seen) -> {
@@ -55,8 +65,14 @@ final class Timeline {
 
     /** Each application reads {@code value} now, whatever it has tried meanwhile. */
     void assertEndsWith(String value) {
+        assertOthersAreUnchanged();
         byNode.forEach((node, seen) -> assertThat(seen.get(seen.size() - 1).value())
                 .as("what the application on %s reads", node).isEqualTo(value));
+    }
+
+    private void assertOthersAreUnchanged() {
+        byOtherNode.forEach((node, seen) -> assertThat(seen.stream().map(Seen::value))
+                .as("what the application on %s has read", node).containsExactly(Installation.DEPLOYED_VALUE));
     }
 
     private static String read(@Nullable String stored) {

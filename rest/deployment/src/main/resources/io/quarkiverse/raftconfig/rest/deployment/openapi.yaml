@@ -34,7 +34,7 @@ tags:
     description: See who changed what, when and why; compare revisions; roll back.
   - name: "Raft Config: files"
     description: Export properties to a file, and import them.
-  - name: "Raft Config: other applications"
+  - name: "Raft Config: applications without the extension"
     description: Read properties with a client of Spring Cloud Config, in Spring Boot or other frameworks.
   - name: "Raft Config: nodes"
     description: Show the status of a node and the members, and operate the cluster.
@@ -1018,7 +1018,7 @@ paths:
 
   /spring/{application}/{profiles}:
     get:
-      tags: ["Raft Config: other applications"]
+      tags: ["Raft Config: applications without the extension"]
       operationId: raftConfigSpring
       summary: Read properties as from a configuration server of Spring
       description: >-
@@ -1049,7 +1049,7 @@ paths:
 
   /spring/{application}/{profiles}/{label}:
     get:
-      tags: ["Raft Config: other applications"]
+      tags: ["Raft Config: applications without the extension"]
       operationId: raftConfigSpringBelow
       summary: Read properties with a prefix as from a configuration server of Spring
       description: >-
@@ -1074,7 +1074,7 @@ paths:
 
   /spring-strict/{application}/{profiles}:
     get:
-      tags: ["Raft Config: other applications"]
+      tags: ["Raft Config: applications without the extension"]
       operationId: raftConfigSpringStrict
       summary: Read properties as a client of Spring, and fail if there are none
       description: >-
@@ -1098,7 +1098,7 @@ paths:
 
   /spring-strict/{application}/{profiles}/{label}:
     get:
-      tags: ["Raft Config: other applications"]
+      tags: ["Raft Config: applications without the extension"]
       operationId: raftConfigSpringStrictBelow
       summary: Read properties with a prefix as a client of Spring, and fail if there are none
       description: >-
@@ -1124,7 +1124,7 @@ paths:
 
   /spring-current/{application}/{profiles}:
     get:
-      tags: ["Raft Config: other applications"]
+      tags: ["Raft Config: applications without the extension"]
       operationId: raftConfigSpringCurrent
       summary: Read only current properties as a client of Spring
       description: >-
@@ -1148,7 +1148,7 @@ paths:
 
   /spring-current/{application}/{profiles}/{label}:
     get:
-      tags: ["Raft Config: other applications"]
+      tags: ["Raft Config: applications without the extension"]
       operationId: raftConfigSpringCurrentBelow
       summary: Read only current properties with a prefix as a client of Spring
       description: >-
@@ -2271,8 +2271,8 @@ components:
     RaftConfigUsedBy:
       type: array
       description: >-
-        In responses to writes, the applications that use the property. Those in `unchecked` and `partlyChecked` may use it too. Missing if
-        the other applications were not asked, as for a retry through a follower.
+        In responses to writes, the applications that use the property. Those in `unchecked` and `partlyChecked` may use it too. Missing
+        for a retry through a follower, and if the only build in the store has neither `application` nor `followers.port`.
       items: {$ref: '#/components/schemas/RaftConfigUser'}
     RaftConfigUser:
       type: object

@@ -134,7 +134,7 @@ export class Drafts extends Part {
                 draft.problem = undefined;
                 draft.rejected = undefined;
                 draft.isInvalid = false;
-                draft.note = this.#note(change, checked.unchecked);
+                draft.note = this.#note(change, checked);
                 draft.needsTrial = change.needsTrial;
                 draft.needsApproval = change.needsApproval;
                 draft.isUnused = change.effect === 'unused';
@@ -163,12 +163,16 @@ export class Drafts extends Part {
     }
 
     /**
-     * @param {{ name: string, effect?: string, didYouMean?: string }} change
-     * @param {string[]} [unchecked] other applications that did not answer
+     * @param {{ name: string, effect?: string, didYouMean?: string, usedBy?: { application: string }[] }} change
+     * @param {{ unchecked?: string[], partlyChecked?: string[] }} checked the other applications that have not made all checks
      */
-    #note({ name, effect, didYouMean }, unchecked) {
+    #note({ name, effect, didYouMean, usedBy }, { unchecked, partlyChecked }) {
         const { properties, session } = this.app;
         const notes = [];
+        const users = [...new Set(usedBy?.map((user) => user.application))];
+        if (users.length > (properties.isUsed(name) ? 1 : 0)) {
+            notes.push(t('usedBy', { applications: users.join(', ') }));
+        }
         // The page of the property says anyway whether the application declares it, and when it uses a change.
         if (effect && effect !== 'unused' && !properties.isUsed(name)) {
             notes.push(t('notUsed', { what: ownName(session) }));
@@ -178,6 +182,9 @@ export class Drafts extends Part {
         }
         if (unchecked?.length) {
             notes.push(t('unchecked', { applications: unchecked.join(', ') }));
+        }
+        if (partlyChecked?.length) {
+            notes.push(t('partlyChecked', { applications: partlyChecked.join(', ') }));
         }
         return notes.join(' ');
     }

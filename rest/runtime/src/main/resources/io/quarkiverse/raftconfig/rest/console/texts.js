@@ -107,6 +107,8 @@ export const texts = {
         },
         didYouMean: 'The application does not read this name. Did you mean {name}?',
         unchecked: 'Not checked, because there was no answer: {applications}.',
+        partlyChecked: 'Only partly checked by: {applications}.',
+        usedBy: 'Used by: {applications}.',
 
         declared: 'In the application',
         undeclared: 'The application does not declare this name.',
@@ -497,6 +499,8 @@ export const texts = {
         },
         didYouMean: 'Die Anwendung liest diesen Namen nicht. Meinst du {name}?',
         unchecked: 'Nicht geprüft, weil keine Antwort kam: {applications}.',
+        partlyChecked: 'Nur teilweise geprüft von: {applications}.',
+        usedBy: 'Verwendet von: {applications}.',
 
         declared: 'In der Anwendung',
         undeclared: 'Die Anwendung deklariert diesen Namen nicht.',

@@ -1,0 +1,166 @@
+package io.quarkiverse.raftconfig.it.combinations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.schema.Declaration;
+import io.quarkiverse.raftconfig.schema.Trait;
+import io.quarkiverse.raftconfig.schema.ValueType;
+
+/** The follower {@code orders} judges the writes that come in through a member of the shop. */
+class JudgedWritesTest {
+    private static final String REGION = "%orders.region";
+    private static final Declaration REQUIRED = new Declaration("region", ValueType.of(Integer.class), false, false, "orders",
+            "region", false, null, List.of(), null, true, Set.of(Trait.INJECTED));
+    private static final Declaration PIN = new Declaration("pin", ValueType.of(String.class), true, true, "orders", "pin",
+            false,
+            null, List.of()).with(Trait.SECRET);
+
+    private final Installation installation = new Installation(Safeguard.DIRECT);
+    private final WiredNode member = installation.member();
+
+    @Test
+    void withoutAnInstanceTheWriteIsMadeUnchecked() {
+        JsonNode response = installation.json(installation.leader(), put(REGION, "banana"));
+
+        assertThat(response.get("unchecked")).hasToString("[\"orders\"]");
+        assertThat(response.get("usedBy")).isEmpty();
+    }
+
+    @Test
+    void onlyTheBranchThatIsTakenMustLeaveItAbleToStart() {
+        startOrders();
+        String transaction = """
+                {"compare": [{"name": "%orders.region", "value": "SEEN"}], "success": [{"name": "other", "value": "1"}],
+                 "failure": [{"name": "%orders.region", "value": null}]}""";
+
+        installation.json(member, post("transactions", transaction.replace("SEEN", "1")));
+        assertRejected(post("transactions", transaction.replace("SEEN", "2")), "application orders", "orders#region");
+    }
+
+    @Test
+    void aRollbackNeedsNoCheckOfTheNextStart() {
+        startOrders();
+
+        assertRejected(delete(REGION), "application orders");
+        assertThat(installation.json(member, post("rollbacks", "{\"toRevision\": 0}")).at("/changes/0/type").asText())
+                .isEqualTo("REMOVE");
+    }
+
+    @Test
+    void aPlanIsDroppedIfItWouldPreventTheStartWhenItIsDue() {
+        // given a removal that was planned while the application was down
+        installation.json(member, put(REGION, "1"));
+        installation.json(member, delete(REGION).query("at", "10s"));
+
+        // when it is due
+        installation.startOrders(REQUIRED);
+        installation.time().passMillis(15_000);
+
+        // then the value stays
+        assertThat(member.stored()).containsEntry(REGION, "1");
+        assertThat(installation.json(member, Exchange.get("plans")).get("dropped")).hasSize(1);
+    }
+
+    @Test
+    void aSharedValueIsCheckedWhenTheOwnOneIsRemoved() {
+        // given a shared value that only the shop can use
+        startOrders();
+        installation.json(member, put("%orders.shop.limit", "5"));
+        assertThat(installation.json(member, put("shop.limit", "plenty")).at("/usedBy/0/shadowedBy/name").asText())
+                .isEqualTo("%orders.shop.limit");
+
+        // then the own one must stay
+        assertRejected(delete("%orders.shop.limit"), "must be a whole number");
+    }
+
+    @Test
+    void aSettingThatItDoesNotHaveIsOnlyStoredOnRequest() {
+        startOrders();
+        String typo = "%orders.quarkus.rest-client.bnak.url";
+
+        assertRejected(put(typo, "http://bank"), "unknown=accept");
+        assertThat(installation.json(member, put(typo, "http://bank").query("unknown", "accept")).get("effect").asText())
+                .isEqualTo("unused");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "%orders.quarkus.datasource.jdbc.url", "%orders.quarkus.rest-client.bank.trust-store",
+            "%orders.quarkus.rest-client.keystore.url", "%orders.quarkus.fault-tolerance.global.fallback.fallback-method",
+            "%prod.quarkus.datasource.jdbc.max-size", "%shop.quarkus.datasource.jdbc.max-size",
+            "quarkus.datasource.jdbc.max-size" })
+    void allOtherSettingsStayProtected(String name) {
+        assertRejected(put(name, "1").query("unknown", "accept"), "is protected");
+    }
+
+    @Test
+    void aSecretIsNeitherShownNorSent() {
+        startOrders();
+
+        assertRejected(put("%orders.pin", "1234"), "names.secret");
+        assertThat(installation.json(member, put("%orders.shop.password", "1234")).get("partlyChecked"))
+                .hasToString("[\"orders\"]");
+    }
+
+    @Test
+    void aValueThatNeedsARestartCanNotBeTried() {
+        startOrders();
+
+        assertRejected(put(REGION, "2").query("trial", "10s"), "after a restart");
+        assertThat(installation.json(member, put(REGION, "2")).get("effect").asText()).isEqualTo("restart");
+    }
+
+    @Test
+    void anImportSkipsWhatItRejectsAndFindsWhatItDoesNotUse() {
+        startOrders();
+
+        JsonNode imported = installation.json(member,
+                file("shop.limit=plenty\nshop.fee=3\nquarkus.rest-client.bnak.url=http://bank").query("skip", "refused"));
+
+        assertThat(imported.get("skipped")).hasSize(2);
+        assertThat(member.stored()).containsOnlyKeys(REGION, "%orders.shop.fee");
+        assertRejected(file("regiom=2").query("unused", "reject"), "Did you mean %orders.region?");
+    }
+
+    private void startOrders() {
+        installation.json(member, put(REGION, "1"));
+        installation.startOrders(REQUIRED, PIN);
+    }
+
+    private void assertRejected(Exchange write, String... reasons) {
+        Answer answer = installation.send(member, write);
+        assertThat(answer.status()).as("%s", answer).isEqualTo(422);
+        assertThat(answer.toString()).contains(reasons);
+    }
+
+    private static Exchange put(String name, String value) {
+        return write("PUT", "properties/" + name).body("text/plain", value);
+    }
+
+    private static Exchange delete(String name) {
+        return write("DELETE", "properties/" + name);
+    }
+
+    private static Exchange post(String path, String json) {
+        return write("POST", path).body("application/json", json);
+    }
+
+    private static Exchange file(String text) {
+        return write("POST", "import").query("application", "orders").header("If-Match", "*").body("text/plain", text);
+    }
+
+    /** The HTTP API measures the timeout in real time, of which a busy machine needs more. */
+    private static Exchange write(String method, String path) {
+        return new Exchange(method, path).query("timeout", "60s");
+    }
+}
