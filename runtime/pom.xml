@@ -310,6 +310,12 @@
                                     <artifactId>smallrye-common-expression</artifactId>
                                     <version>${smallrye-common-of-quarkus-4.version}</version>
                                 </artifactItem>
+                                <artifactItem>
+                                    <!-- For BeanCreator, which both versions have. The jar of Quarkus 4 needs Java 21. -->
+                                    <groupId>io.quarkus.arc</groupId>
+                                    <artifactId>arc</artifactId>
+                                    <version>${quarkus.version}</version>
+                                </artifactItem>
                             </artifactItems>
                         </configuration>
                     </execution>
@@ -357,7 +363,7 @@
                             </compileSourceRoots>
                             <compilerArgs combine.children="append">
                                 <arg>-classpath</arg>
-                                <arg>${project.build.outputDirectory}${path.separator}${quarkus-4.directory}/vertx-core.jar${path.separator}${quarkus-4.directory}/netty-transport.jar${path.separator}${quarkus-4.directory}/netty-resolver.jar${path.separator}${quarkus-4.directory}/netty-common.jar${path.separator}${quarkus-4.directory}/smallrye-config-core.jar${path.separator}${quarkus-4.directory}/smallrye-common-expression.jar</arg>
+                                <arg>${project.build.outputDirectory}${path.separator}${quarkus-4.directory}/vertx-core.jar${path.separator}${quarkus-4.directory}/netty-transport.jar${path.separator}${quarkus-4.directory}/netty-resolver.jar${path.separator}${quarkus-4.directory}/netty-common.jar${path.separator}${quarkus-4.directory}/smallrye-config-core.jar${path.separator}${quarkus-4.directory}/smallrye-common-expression.jar${path.separator}${quarkus-4.directory}/arc.jar</arg>
                             </compilerArgs>
                         </configuration>
                     </execution>

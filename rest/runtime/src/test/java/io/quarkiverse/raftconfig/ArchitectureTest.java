@@ -80,7 +80,8 @@ class ArchitectureTest {
                 and(node, "node.host", "node.snapshot", "node.membership", "node.request", "node.trial", "follow", "trial"));
         arrows.put(".store", List.of(ours("core"), ours("codec"), ours("ports"), "org.mapdb..", "kotlin..",
                 "org.jboss.logging.."));
-        arrows.put(".generation", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression.."));
+        arrows.put(".generation", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression..",
+                "io.quarkus.arc", "io.quarkus.arc.runtime"));
         arrows.put(".wire.tls", List.of(ours("core"), ours("codec"), ours("ports"), "io.vertx.core..", "io.netty..",
                 "javax.net.ssl..", "javax.security.auth..", "javax.crypto..", "io.quarkus.tls.runtime.config",
                 "org.jboss.logging.."));
@@ -111,7 +112,7 @@ class ArchitectureTest {
                 List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("live"), MUTINY, "io.quarkus.cache..",
                         SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                         "org.eclipse.microprofile.rest.client..", "org.eclipse.microprofile.faulttolerance..", "io.quarkus.arc",
-                        "io.quarkus.arc.runtime", "jakarta..", "io.quarkus.scheduler..",
+                        ours("generation"), "jakarta..", "io.quarkus.scheduler..",
                         "com.cronutils..",
                         "io.quarkus.smallrye.faulttolerance..", "io.smallrye.faulttolerance..", "io.quarkus.agroal..",
                         "io.agroal.."));
@@ -316,7 +317,7 @@ class ArchitectureTest {
                         "SchedulerInsides",
                         // In static initializers.
                         "Generation", "HttpInsides", "Quarkus3", "Route",
-                        // The class that SmallRye Config has generated for a mapping.
+                        // The class that SmallRye Config has generated for a mapping, and one with a constant name.
                         "Quarkus4");
     }
 

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.generation;
 
 import java.util.Set;
 
+import io.quarkus.arc.BeanCreator;
 import io.smallrye.common.expression.Expression;
 import io.smallrye.config.ConfigMappingInterface;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -36,6 +37,9 @@ public interface Generation {
      * has elements of it.
      */
     boolean prefersWholeMaps();
+
+    /** Quarkus' own creator of a {@code @ConfigProperty} whose type has no producer in SmallRye Config. */
+    BeanCreator<Object> propertyCreator();
 
     private static Generation current() {
         try {

@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkus.arc.BeanCreator;
+import io.quarkus.arc.runtime.ConfigBeanCreator;
 import io.smallrye.common.expression.Expression;
 import io.smallrye.common.expression.Expression.Flag;
 import io.smallrye.config.ConfigMappingInterface;
@@ -59,5 +61,10 @@ final class Quarkus3 implements Generation {
     @Override
     public boolean prefersWholeMaps() {
         return true;
+    }
+
+    @Override
+    public BeanCreator<Object> propertyCreator() {
+        return new ConfigBeanCreator();
     }
 }

@@ -23,10 +23,10 @@ import org.eclipse.microprofile.config.ConfigValue;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.generation.Generation;
 import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkus.arc.BeanCreator;
 import io.quarkus.arc.SyntheticCreationalContext;
-import io.quarkus.arc.runtime.ConfigBeanCreator;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.inject.ConfigProducerUtil;
 
@@ -75,7 +75,8 @@ public final class HeldInjection {
         public @Nullable Object create(SyntheticCreationalContext<Object> context) {
             InjectionPoint point = context.getInjectedReference(InjectionPoint.class);
             SmallRyeConfig held = heldConfig(point);
-            return held == null ? new ConfigBeanCreator().create(context) : ConfigProducerUtil.getValue(point, held);
+            return held == null ? Generation.CURRENT.propertyCreator().create(context)
+                    : ConfigProducerUtil.getValue(point, held);
         }
     }
 

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.generation;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.quarkus.arc.BeanCreator;
 import io.smallrye.common.expression.Expression;
 import io.smallrye.common.expression.Expression.Flag;
 import io.smallrye.config.ConfigMappingInterface;
@@ -57,5 +58,17 @@ public final class Quarkus4 implements Generation {
     @Override
     public boolean prefersWholeMaps() {
         return false;
+    }
+
+    /** Found by its name, because the compiler of Java 17 can't read the classes of Quarkus 4 itself. */
+    @Override
+    @SuppressWarnings("unchecked")
+    public BeanCreator<Object> propertyCreator() {
+        try {
+            return Class.forName("io.quarkus.arc.runtime.ConfigPropertyCreator").asSubclass(BeanCreator.class)
+                    .getConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("This version of quarkus-raft-config does not support this version of Quarkus", e);
+        }
     }
 }

@@ -17,6 +17,8 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
+import io.quarkiverse.raftconfig.generation.Generation;
+
 /** The classes of the extension were compiled for Quarkus 3. On this class path are libraries of Quarkus 4. */
 class ReferencesTest {
     private static final String EXTENSION = "io.quarkiverse.raftconfig";
@@ -49,6 +51,11 @@ class ReferencesTest {
                 .anyMatch(it -> it.contains("ConfigMappingLoader.getConfigMapping"));
         assertThat(CLASSES.contain(EXTENSION + ".rest.ApiResource")).isTrue();
         assertThat(CLASSES.contain(EXTENSION + ".deployment.RaftConfigProcessor")).isTrue();
+    }
+
+    @Test
+    void theClassThatIsFoundByItsNameExists() {
+        assertThat(Generation.CURRENT.propertyCreator()).isNotNull();
     }
 
     private static Stream<String> missing(JavaClass type) {
