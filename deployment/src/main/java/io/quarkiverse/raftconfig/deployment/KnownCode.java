@@ -67,6 +67,10 @@ enum KnownCode {
             "org.eclipse.microprofile.(openapi|faulttolerance|graphql).*", "org.jboss.resteasy.*",
             "io.smallrye.(common|faulttolerance).*", "io.quarkus.(scheduler|security|cache|hibernate|narayana).*"),
 
+    /** Types of parameters and results of a method whose work goes on after it has returned. */
+    ASYNCHRONOUS("io.smallrye.mutiny.Uni", "java.util.concurrent.(Future|CompletableFuture|CompletionStage)",
+            "io.vertx.core.Future", "kotlin.coroutines.Continuation"),
+
     /** Types of parameters and results through which many messages pass after one call. */
     STREAM("io.smallrye.mutiny.Multi", "org.reactivestreams.*", "java.util.concurrent.Flow$[A-Za-z]+",
             "org.eclipse.microprofile.reactive.streams.*", "kotlinx.coroutines.flow.Flow");

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,7 +32,7 @@ final class LivePoints {
     private final Set<InjectionPointInfo> ofRequests;
     /** A part of {@link #kept}: these certainly last until the stop. */
     private final Set<InjectionPointInfo> lasting;
-    /** Those that a producer can reach whose calls no interceptor can note. */
+    /** Those that a producer or a cached method can reach whose calls no interceptor can note. */
     private final Set<InjectionPointInfo> unwatched;
     private final boolean allMappings;
 
@@ -50,7 +49,8 @@ final class LivePoints {
         this.ofRequests = pointsOf(beans.stream().filter(LivePoints::isOfRequest), beans, isInjected);
         this.lasting = pointsOf(beans.stream().filter(it -> staying.stays(it) || BuiltinScope.APPLICATION.is(it.getScope())
                 || BuiltinScope.SINGLETON.is(it.getScope())), beans, isInjected);
-        this.unwatched = reachableFrom(beans.stream().filter(it -> isUnwatchedProducer(it, index)), index);
+        this.unwatched = reachableFrom(beans.stream().filter(it -> isUnwatchedProducer(it, index) || cachesLater(it, index)),
+                beans, index);
         this.allMappings = allMappings;
     }
 
@@ -63,7 +63,7 @@ final class LivePoints {
         return askedFor.contains(point);
     }
 
-    /** Whether a producer may have copied the value of {@code point}, though nothing notes that when it runs. */
+    /** Whether a producer or a cache may have copied the value of {@code point}, though nothing notes that when it runs. */
     boolean isUnwatched(InjectionPointInfo point) {
         return unwatched.contains(point);
     }
@@ -143,17 +143,27 @@ final class LivePoints {
                 && !HeldNamesProcessor.canBeIntercepted(producer, index);
     }
 
+    /** Whether a cached result is computed after its method has returned, and so after its interceptors. */
+    private static boolean cachesLater(BeanInfo bean, IndexView index) {
+        return bean.isClassBean() && JandexTypes.withSuperclasses(bean.getImplClazz(), index)
+                .flatMap(it -> it.methods().stream()).filter(it -> it.hasDeclaredAnnotation(BeanClasses.CACHE_RESULT))
+                .flatMap(it -> Stream.concat(Stream.of(it.returnType()), it.parameterTypes().stream()))
+                .anyMatch(it -> KnownCode.ASYNCHRONOUS.has(it.name()));
+    }
+
     /** The points of {@code callers}, and of all beans that these can call, except those that ask for new values. */
-    private static Set<InjectionPointInfo> reachableFrom(Stream<BeanInfo> callers, IndexView index) {
+    private static Set<InjectionPointInfo> reachableFrom(Stream<BeanInfo> callers, Collection<BeanInfo> beans,
+            IndexView index) {
         Set<InjectionPointInfo> points = new HashSet<>();
         Set<BeanInfo> seen = new HashSet<>();
         Deque<BeanInfo> open = callers.collect(Collectors.toCollection(ArrayDeque::new));
         for (BeanInfo bean = open.poll(); bean != null; bean = open.poll()) {
-            if (seen.add(bean) && !(isScoped(bean) && isAnnotated(bean, index))) {
+            if (seen.add(bean)) {
                 points.addAll(bean.getAllInjectionPoints());
-                Stream.concat(Stream.of(bean.getDeclaringBean()),
-                        bean.getAllInjectionPoints().stream().map(InjectionPointInfo::getResolvedBean))
-                        .filter(Objects::nonNull).forEach(open::add);
+                Stream.concat(Stream.ofNullable(bean.getDeclaringBean()), bean.getAllInjectionPoints().stream()
+                        .filter(it -> !it.isProgrammaticLookup() || !it.getRequiredType().name().equals(DotNames.OBJECT))
+                        .flatMap(it -> OwnedBeans.beansOf(it, beans)))
+                        .filter(it -> !(isScoped(it) && isAnnotated(it, index))).forEach(open::add);
             }
         }
         return points;

@@ -44,6 +44,11 @@ final class OwnedBeans {
 
     /** The {@code @Dependent} ones of {@code beans} that {@code point} gets, or may get with a lookup. */
     static Stream<BeanInfo> dependentsOf(InjectionPointInfo point, Collection<BeanInfo> beans) {
+        return beansOf(point, beans).filter(it -> BuiltinScope.DEPENDENT.is(it.getScope()));
+    }
+
+    /** As {@link #dependentsOf}, with all scopes. */
+    static Stream<BeanInfo> beansOf(InjectionPointInfo point, Collection<BeanInfo> beans) {
         BuiltinBean builtin = point.isDelegate() ? null : BuiltinBean.resolve(point);
         Stream<BeanInfo> found = Stream.ofNullable(point.getResolvedBean());
         if (builtin == BuiltinBean.INSTANCE || builtin == BuiltinBean.LIST) {
@@ -52,7 +57,7 @@ final class OwnedBeans {
             DotName type = (element.name().equals(INSTANCE_HANDLE) ? argument(element) : element).name();
             found = isConfiguration(point) ? Stream.empty() : beans.stream().filter(it -> it.hasType(type));
         }
-        return found.filter(it -> BuiltinScope.DEPENDENT.is(it.getScope()));
+        return found;
     }
 
     private static Type argument(Type type) {

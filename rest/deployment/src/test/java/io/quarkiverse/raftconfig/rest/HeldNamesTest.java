@@ -39,6 +39,7 @@ import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.source.LiveParts;
+import io.quarkus.arc.All;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.path.json.JsonPath;
@@ -103,6 +104,8 @@ class HeldNamesTest {
     Instance<StringBuilder> product;
     @Inject
     LookedUp lookedUp;
+    @Inject
+    Instance<Plan> plan;
 
     @AfterEach
     void deployedValues() {
@@ -251,6 +254,14 @@ class HeldNamesTest {
 
         assertThat(product.get()).hasToString("old");
         assertThat(lookedUp.key()).isEqualTo(Lookup.key(ConfigProvider.getConfig().unwrap(SmallRyeConfig.class)));
+    }
+
+    @Test
+    void soIsWhatAPrivateProducerCanReachWithALookup() {
+        assertThat(plan.get()).isEqualTo(new Plan(false, 1));
+
+        assertRestart(put("stage.enabled", "true"), StageSettings.class.getName() + "#enabled()");
+        assertRestart(put("lane.count", "2"), Lane.class.getName() + "#count");
     }
 
     @Test
@@ -555,6 +566,42 @@ class HeldNamesTest {
         @SuppressWarnings("UnusedMethod")
         private StringBuilder key() {
             return new StringBuilder(hidden.key());
+        }
+    }
+
+    @ConfigMapping(prefix = "stage")
+    interface StageSettings {
+        /** A private producer reads it through a bean that it looks up. */
+        @WithDefault("false")
+        boolean enabled();
+    }
+
+    @Singleton
+    static class Stage {
+        @Inject
+        StageSettings settings;
+    }
+
+    @ApplicationScoped
+    static class Lane {
+        @ConfigProperty(name = "lane.count", defaultValue = "1")
+        int count;
+
+        int count() {
+            return count;
+        }
+    }
+
+    record Plan(boolean hasStage, int lanes) {
+    }
+
+    @Singleton
+    static class Planner {
+        @Produces
+        @Singleton
+        @SuppressWarnings("UnusedMethod")
+        private Plan plan(Instance<Stage> stages, @All List<Lane> lanes) {
+            return new Plan(stages.get().settings.enabled(), lanes.get(0).count());
         }
     }
 

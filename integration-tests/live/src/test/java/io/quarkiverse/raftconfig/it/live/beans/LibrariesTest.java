@@ -24,6 +24,7 @@ import io.quarkus.cache.Cache;
 import io.quarkus.cache.CacheName;
 import io.quarkus.cache.CacheResult;
 import io.quarkus.test.junit.QuarkusTest;
+import io.smallrye.mutiny.Uni;
 
 /** Which beans follow if they use the beans and interceptors of other extensions. */
 @QuarkusTest
@@ -35,6 +36,8 @@ class LibrariesTest {
     Cached cached;
     @Inject
     CachedAndScoped scoped;
+    @Inject
+    CachedLater later;
 
     @AfterEach
     void removeValues() {
@@ -67,6 +70,37 @@ class LibrariesTest {
 
         await().until(() -> scoped.word().equals("new"));
         assertThat(Api.restartPending()).contains("libraries.scoped");
+    }
+
+    @Test
+    void aCachedResultThatIsComputedAfterItsMethodHasReturnedCountsToo() {
+        assertThat(later.word("later").await().indefinitely()).isEqualTo("old");
+
+        Api.set("libraries.later", "new");
+
+        assertThat(later.word("later").await().indefinitely()).isEqualTo("old");
+        assertThat(Api.restartPending()).contains("libraries.later");
+    }
+
+    @ApplicationScoped
+    static class Words {
+        @ConfigProperty(name = "libraries.later", defaultValue = "old")
+        String word;
+
+        String word() {
+            return word;
+        }
+    }
+
+    @ApplicationScoped
+    static class CachedLater {
+        @Inject
+        Words words;
+
+        @CacheResult(cacheName = "rates")
+        Uni<String> word(String key) {
+            return Uni.createFrom().item(words::word);
+        }
     }
 
     @ApplicationScoped
