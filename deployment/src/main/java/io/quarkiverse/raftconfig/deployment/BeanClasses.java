@@ -2,9 +2,11 @@ package io.quarkiverse.raftconfig.deployment;
 
 import java.lang.reflect.Modifier;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import javax.lang.model.SourceVersion;
@@ -156,10 +158,49 @@ final class BeanClasses {
                 supertypes(type).filter(it -> excluded.contains(it.name().toString()))
                         .map(it -> "quarkus.raft-config.live-exclude names it"),
                 own.stream().flatMap(BeanClasses::callbacks), lastingResults(type),
+                own.stream().flatMap(this::mutableProperties),
                 own.stream().flatMap(it -> Stream.concat(Stream.ofNullable(it.superName()), it.interfaceNames().stream()))
                         .filter(it -> !KnownCode.SUPERTYPE.has(it) && own.stream().map(ClassInfo::name).noneMatch(it::equals))
                         .map(it -> "it is a subtype of " + it + ", which a framework may call only once"))
                 .flatMap(it -> it).findFirst().orElseGet(() -> code(type).ofClass(own));
+    }
+
+    /** A converter can return any object, and each instance of the bean gets a new one. */
+    private Stream<String> mutableProperties(ClassInfo type) {
+        return type.annotations(ConfigProperty.class).stream().map(AnnotationInstance::target).filter(BeanClasses::isPlain)
+                .map(it -> it.kind() == AnnotationTarget.Kind.FIELD ? it.asField().type() : it.asMethodParameter().type())
+                .filter(it -> !isImmutable(it, new HashSet<>()))
+                .map(it -> "it injects a property as " + it + ", which may have state");
+    }
+
+    /** @param seen the classes whose fields lead to {@code type}, or were found to be immutable */
+    private boolean isImmutable(Type type, Set<DotName> seen) {
+        return switch (type.kind()) {
+            case PRIMITIVE -> true;
+            case ARRAY -> isImmutable(type.asArrayType().constituent(), seen);
+            case CLASS -> isImmutable(type.name(), seen);
+            case PARAMETERIZED_TYPE -> KnownCode.VALUE.has(type.name()) || (isImmutable(type.name(), seen)
+                    && type.asParameterizedType().arguments().stream().allMatch(it -> isImmutable(it, seen)));
+            default -> false;
+        };
+    }
+
+    private boolean isImmutable(DotName name, Set<DotName> seen) {
+        if (KnownCode.VALUE.has(name) || KnownCode.CONVERTED.has(name) || !seen.add(name)) {
+            return true;
+        }
+        ClassInfo type = all.getClassByName(name);
+        return type != null && (type.isEnum() || (!Modifier.isAbstract(type.flags()) && !name.equals(DotNames.OBJECT)
+                && JandexTypes.withSuperclasses(type, all).flatMap(it -> it.fields().stream())
+                        .filter(it -> !Modifier.isStatic(it.flags()))
+                        .allMatch(it -> Modifier.isFinal(it.flags()) && !isContainer(it.type())
+                                && isImmutable(it.type(), seen))));
+    }
+
+    /** Nothing checks whether the class that has such a field changes its elements. */
+    private static boolean isContainer(Type type) {
+        return type.kind() == Type.Kind.ARRAY
+                || Stream.of(List.class, Set.class, Map.class).map(DotName::createSimple).anyMatch(type.name()::equals);
     }
 
     /** Null if a new product is as good as the old one. */

@@ -122,10 +122,7 @@ final class BeanCode {
             if (step.instruction() instanceof FieldInsnNode field && opcode == Opcodes.PUTFIELD && SELF.equals(step.operand(1))
                     && (!method.isCreation() || (isNew(step.operand(0)) && !isValue(Type.getType(field.desc))))) {
                 return "its field " + field.name + " may have state";
-            } else if ((opcode == Opcodes.PUTFIELD && FIELD.equals(step.operand(1)))
-                    || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && FIELD.equals(step.operand(2)))
-                    || (step.instruction() instanceof MethodInsnNode call && isMutation(call.owner, call.name)
-                            && step.operands(call).indexOf(FIELD) == 0)) {
+            } else if (changesContent(step)) {
                 return method.describe() + " changes the content of a field";
             } else if (opcode == Opcodes.MONITORENTER && (SELF.equals(step.operand(0)) || FIELD.equals(step.operand(0)))) {
                 return method.describe() + " takes a lock, and two instances would have two locks";
@@ -134,12 +131,43 @@ final class BeanCode {
         return null;
     }
 
+    private boolean changesContent(Step step) {
+        int opcode = step.instruction().getOpcode();
+        if (step.instruction() instanceof MethodInsnNode call) {
+            return changesContent(call.owner, call.name, call.desc, step.operands(call));
+        } else if (step.instruction() instanceof InvokeDynamicInsnNode lambda) {
+            List<BasicValue> captured = step.operands(Type.getArgumentTypes(lambda.desc).length);
+            return Arrays.stream(lambda.bsmArgs).filter(Handle.class::isInstance).map(Handle.class::cast)
+                    .anyMatch(it -> changesContent(it.getOwner(), it.getName(), it.getDesc(), captured));
+        }
+        return (opcode == Opcodes.PUTFIELD && FIELD.equals(step.operand(1)))
+                || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && FIELD.equals(step.operand(2)));
+    }
+
+    /** Follows the value of a field into a method that gets it as an argument. */
+    private boolean changesContent(String owner, String name, String descriptor, List<BasicValue> operands) {
+        Method target = operands.contains(FIELD) && isOwn.test(owner) ? find(owner, name, descriptor) : null;
+        if (target == null) {
+            return isMutation(owner, name) && operands.indexOf(FIELD) == 0;
+        }
+        Set<Integer> fields = new HashSet<>();
+        for (int i = 0, local = 0; i < operands.size(); local += operands.get(i).getSize(), i++) {
+            // A receiver is another bean, whose state is its own.
+            if (FIELD.equals(operands.get(i)) && (i > 0 || Modifier.isStatic(target.node.access))) {
+                fields.add(local);
+            }
+        }
+        return !fields.isEmpty() && seen.add(List.of(target, FIELD, fields))
+                && Origins.steps(target.owner.name, target.node, Set.of(), fields, this::isConfiguration).stream()
+                        .anyMatch(this::changesContent);
+    }
+
     /** @param selves the local variables that have the instance */
     private @Nullable String leak(Method method, Set<Integer> selves) {
         if (!seen.add(List.of(method, selves))) {
             return null;
         }
-        for (Step step : Origins.steps(method.owner.name, method.node, selves, this::isConfiguration)) {
+        for (Step step : Origins.steps(method.owner.name, method.node, selves, Set.of(), this::isConfiguration)) {
             if (step.instruction() instanceof MethodInsnNode call && mayKeep(call, step.operands(call))) {
                 return method.describe() + " passes the instance to " + describe(call.owner, call.name) + ", which may keep it";
             }
@@ -263,7 +291,7 @@ final class BeanCode {
 
     private List<Step> steps(Method method) {
         return Origins.steps(method.owner.name, method.node, Modifier.isStatic(method.node.access) ? Set.of() : Set.of(0),
-                this::isConfiguration);
+                Set.of(), this::isConfiguration);
     }
 
     /** Null if the method has no code, or is inherited from another project. */

@@ -12,6 +12,11 @@ enum KnownCode {
             "java.util.(Currency|Locale|Optional(Double|Int|Long)|regex.Pattern)",
             "(java.util.logging|org.jboss.logging|org.slf4j|org.apache.logging.log4j).Logger"),
 
+    /** Harmless types of properties, besides those of {@link #VALUE}. {@link BeanCode} finds changes of the collections. */
+    CONVERTED("java.util.(Optional|List|Set|Map|UUID)", "java.io.File", "java.net.Inet[A-Za-z46]*Address",
+            "java.util.logging.Level", "io.quarkus.runtime.configuration.MemorySize", "io.smallrye.common.net.CidrAddress",
+            "(org.eclipse.microprofile|io.smallrye).config.ConfigValue"),
+
     /** Classes whose methods only compute a result, besides those of {@link #VALUE}. */
     FUNCTIONS("java.lang.(Object|Record|Math|StringBuilder|CharSequence|reflect.Member|[A-Za-z]+Exception)",
             "java.nio.file.Paths", "java.util.(Objects|Optional|Arrays|Collections?|List|Set|Map|Map$Entry|Iterator)",

@@ -30,6 +30,7 @@ final class Origins extends BasicInterpreter {
     private static final Set<String> IMMUTABLE_COPIES = Set.of("of", "copyOf", "toList", "emptyList", "emptySet", "emptyMap");
 
     private final Set<Integer> selves;
+    private final Set<Integer> fields;
     private final Predicate<String> isConfiguration;
 
     /** An instruction, and the stack before it. */
@@ -41,24 +42,31 @@ final class Origins extends BasicInterpreter {
 
         /** The arguments of a call, after its receiver if it has one. */
         List<BasicValue> operands(MethodInsnNode call) {
-            int count = Type.getArgumentTypes(call.desc).length + (call.getOpcode() == INVOKESTATIC ? 0 : 1);
+            return operands(Type.getArgumentTypes(call.desc).length + (call.getOpcode() == INVOKESTATIC ? 0 : 1));
+        }
+
+        /** The top of the stack comes last. */
+        List<BasicValue> operands(int count) {
             return IntStream.range(0, count).mapToObj(it -> operand(count - 1 - it)).toList();
         }
     }
 
-    private Origins(Set<Integer> selves, Predicate<String> isConfiguration) {
+    private Origins(Set<Integer> selves, Set<Integer> fields, Predicate<String> isConfiguration) {
         super(ASM9);
         this.selves = selves;
+        this.fields = fields;
         this.isConfiguration = isConfiguration;
     }
 
     /**
      * @param selves the local variables that have {@link #SELF} when the method begins
+     * @param fields those that have {@link #FIELD}
      * @param isConfiguration by the internal name of a class
      */
-    static List<Step> steps(String owner, MethodNode method, Set<Integer> selves, Predicate<String> isConfiguration) {
+    static List<Step> steps(String owner, MethodNode method, Set<Integer> selves, Set<Integer> fields,
+            Predicate<String> isConfiguration) {
         try {
-            Frame<BasicValue>[] frames = new Analyzer<>(new Origins(selves, isConfiguration)).analyze(owner, method);
+            Frame<BasicValue>[] frames = new Analyzer<>(new Origins(selves, fields, isConfiguration)).analyze(owner, method);
             List<Step> steps = new ArrayList<>();
             for (int i = 0; i < frames.length; i++) {
                 // Dead code has no frame.
@@ -74,7 +82,7 @@ final class Origins extends BasicInterpreter {
 
     @Override
     public BasicValue newParameterValue(boolean isInstanceMethod, int local, Type type) {
-        return selves.contains(local) ? SELF : as(GIVEN, newValue(type));
+        return selves.contains(local) ? SELF : as(fields.contains(local) ? FIELD : GIVEN, newValue(type));
     }
 
     @Override

@@ -10,9 +10,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -77,6 +79,20 @@ class BeanClassesTest {
         assertThat(why(CountedByOthers.class, true)).contains("passes the instance to");
         assertThat(why(WithClock.class, true)).contains("Clock.instant()");
         assertThat(why(Rotating.class, true)).isEqualTo("its method drop() changes the content of a field");
+    }
+
+    @Test
+    void aCollectionMustNotBeChangedIndirectly() {
+        assertThat(List.of(DroppingByReference.class, DroppingInLambda.class, DroppingInHelper.class)).allSatisfy(
+                it -> assertThat(why(it, true)).isEqualTo("its method drop() changes the content of a field"));
+        assertThat(why(Searching.class, true)).isNull();
+    }
+
+    @Test
+    void aConvertedValueMustBeImmutable() {
+        assertThat(List.of(WithBudget.class, WithBudgets.class)).allSatisfy(it -> assertThat(why(it, true))
+                .startsWith("it injects a property as ").contains("Budget").endsWith("which may have state"));
+        assertThat(why(WithRoute.class, true)).isNull();
     }
 
     @Test
@@ -247,6 +263,73 @@ class BeanClassesTest {
         void drop(String host) {
             hosts.remove(host);
         }
+    }
+
+    static class WithHosts {
+        @ConfigProperty(name = "hosts")
+        List<String> hosts;
+    }
+
+    static class DroppingByReference extends WithHosts {
+        void drop(List<String> failed) {
+            failed.forEach(hosts::remove);
+        }
+    }
+
+    static class DroppingInLambda extends WithHosts {
+        void drop(List<String> failed) {
+            List<String> left = hosts;
+            failed.forEach(it -> left.remove(it.trim()));
+        }
+    }
+
+    static class DroppingInHelper extends WithHosts {
+        void drop() {
+            remove(0L, hosts);
+        }
+
+        private void remove(long index, List<String> from) {
+            from.remove((int) index);
+        }
+    }
+
+    static class Searching extends WithHosts {
+        boolean search(List<String> wanted, List<String> all) {
+            copy(hosts, all);
+            return wanted.stream().anyMatch(hosts::contains);
+        }
+
+        private static void copy(List<String> from, List<String> to) {
+            to.addAll(from);
+        }
+    }
+
+    record Budget(AtomicInteger left) {
+    }
+
+    static class WithBudget {
+        @ConfigProperty(name = "budget")
+        Budget budget;
+    }
+
+    static class WithBudgets {
+        private final List<Budget> budgets;
+
+        WithBudgets(@ConfigProperty(name = "budgets") List<Budget> budgets) {
+            this.budgets = budgets;
+        }
+    }
+
+    record Route(UUID id, int port, Optional<Route> fallback) {
+    }
+
+    static class WithRoute {
+        @ConfigProperty(name = "routes")
+        Route[] routes;
+        @ConfigProperty(name = "type")
+        Class<?> type;
+        @ConfigProperty(name = "budget")
+        Supplier<Budget> newBudget;
     }
 
     static class Computing {
