@@ -36,7 +36,7 @@ import io.quarkiverse.raftconfig.write.ValueRules;
 record EffectViews(Usages usages, ValueRules values, Build build) {
 
     /** Stands for the new value of a secret. Otherwise a dry run would show whether a guessed value is correct. */
-    private static final String UNKNOWN = "\0";
+    private static final String UNKNOWN = "\0unknown";
     /** The usage that says most about a change comes first. */
     private static final Comparator<Usage> SOONEST = Comparator.comparing((Usage usage) -> !usage.isUsed())
             .thenComparing(usage -> usage.shadowedBy() != null).thenComparing(Usage::effect)
