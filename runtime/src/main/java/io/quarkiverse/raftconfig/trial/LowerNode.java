@@ -83,7 +83,7 @@ final class LowerNode {
         if (its.step() == step) {
             return its.tally().lost(LOST);
         }
-        long asked = step == Step.ONE ? one.size() : step == Step.ALL ? instances : 1;
+        long asked = step == Step.ONE ? one.size() : step == Step.ALL ? instances : Math.min(1, instances);
         return new Tally(0, 0, 0, asked, 0, 0, List.of(),
                 one.stream().map(it -> new Voice("", it.application(), Vote.LOST, LOST)).toList());
     }
