@@ -70,7 +70,14 @@ final class Started implements AutoCloseable {
     }
 
     static Started withStoreOnJvm() throws IOException {
-        return new Started(jvm("quarkus-app", "-Xshare:auto"), Map.of());
+        return withSettings(Map.of());
+    }
+
+    /** With the extension on a JVM, and with these system properties. */
+    static Started withSettings(Map<String, String> settings) throws IOException {
+        List<String> program = new ArrayList<>(jvm("quarkus-app", "-Xshare:auto"));
+        settings.forEach((name, value) -> program.add(1, "-D" + name + "=" + value));
+        return new Started(program, Map.of());
     }
 
     /** Without the extension, and with these values in a file. */

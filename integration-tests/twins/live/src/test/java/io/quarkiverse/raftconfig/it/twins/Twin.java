@@ -48,9 +48,7 @@ final class Twin implements AutoCloseable {
         this.data = data == null ? own.resolve("data") : data;
         this.log = own.resolve("log");
         // With a random port, the beans that follow would not be created at the start, as they are in production.
-        try (ServerSocket free = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-            this.port = free.getLocalPort();
-        }
+        this.port = freePort();
         Properties properties = new Properties();
         properties.putAll(deployed);
         properties.putAll(Map.of("quarkus.http.port", "" + port, "server.port", "" + EchoServer.port(),
@@ -63,6 +61,12 @@ final class Twin implements AutoCloseable {
                 "-Xmn96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-BytecodeVerificationRemote", "-jar", build.resolve("quarkus-run.jar").toString())
                 .directory(own.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    }
+
+    static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            return free.getLocalPort();
+        }
     }
 
     /** Without the extension, and with these values in a file. */
@@ -109,6 +113,10 @@ final class Twin implements AutoCloseable {
 
     JsonNode status() throws Exception {
         return send(request(API + "/status"));
+    }
+
+    JsonNode applications() throws Exception {
+        return send(request(API + "/applications")).path("applications");
     }
 
     JsonNode effective() throws Exception {
