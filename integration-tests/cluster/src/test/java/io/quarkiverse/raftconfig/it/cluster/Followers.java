@@ -58,8 +58,13 @@ final class Followers implements AutoCloseable {
 
     /** Another build of the application, which accepts only numbers as banner. It always runs on a JVM. */
     Path withNumberAsBanner() throws IOException {
-        Path original = Objects.requireNonNull(jar().getParent());
-        Path copy = directory.resolve("other-build");
+        return withNumberAs("shop.banner", jar());
+    }
+
+    /** Another build of {@code app}, which accepts only numbers for the text {@code property}. */
+    Path withNumberAs(String property, Path app) throws IOException {
+        Path original = Objects.requireNonNull(app.getParent());
+        Path copy = Files.createTempDirectory(Files.createDirectories(directory), "build");
         try (Stream<Path> files = Files.walk(original)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path target = copy.resolve(original.relativize(file).toString());
@@ -69,10 +74,10 @@ final class Followers implements AutoCloseable {
         }
         try (FileSystem jar = FileSystems.newFileSystem(copy.resolve("quarkus/generated-bytecode.jar"))) {
             Path schema = jar.getPath("META-INF/quarkus-raft-config/schema.tsv");
-            Files.writeString(schema, Files.readString(schema).replace("shop.banner\tjava.lang.String",
-                    "shop.banner\tjava.lang.Integer"));
+            Files.writeString(schema, Files.readString(schema).replace(property + "\tjava.lang.String",
+                    property + "\tjava.lang.Integer"));
         }
-        return copy.resolve(jar().getFileName());
+        return copy.resolve(app.getFileName());
     }
 
     int count() {

@@ -1,5 +1,8 @@
 package io.quarkiverse.raftconfig.it.live;
 
+import java.util.Map;
+import java.util.Optional;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -11,6 +14,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 import io.agroal.api.AgroalDataSource;
 import io.smallrye.config.ConfigMapping;
+import io.smallrye.config.Secret;
 import io.smallrye.config.WithDefault;
 
 /** Shows what each part works with, to a test in another process. */
@@ -99,5 +103,15 @@ public class Probes {
     public interface Hours {
         @WithDefault("9")
         int opens();
+
+        Map<String, Holiday> holidays();
+
+        Optional<Secret<String>> alarm();
+
+        interface Holiday {
+            int opens();
+
+            int closes();
+        }
     }
 }
