@@ -628,14 +628,14 @@
             </properties>
         </profile>
         <profile>
-            <!-- Nothing but ReleasedVersionIT: ./mvnw verify -Preleased -pl integration-tests/cluster -am -->
+            <!-- Nothing but the tests with the released version: ./mvnw verify -Preleased -pl integration-tests/cluster -am -->
             <id>released</id>
             <properties>
                 <!-- Version 0.1.0. -->
                 <released.commit>8b28725</released.commit>
                 <test>none</test>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>ReleasedVersionIT</it.test>
+                <it.test>ReleasedVersionIT,ReleasedFollowersIT</it.test>
                 <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
             </properties>
         </profile>
