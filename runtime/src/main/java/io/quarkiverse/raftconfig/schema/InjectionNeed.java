@@ -19,6 +19,11 @@ record InjectionNeed(Declaration point, Causes causes, ImaginedConfig config) im
     }
 
     @Override
+    public boolean hasQuickCheck() {
+        return true;
+    }
+
+    @Override
     public List<Violation> problems(ImaginedState state, boolean quick) {
         return config.showing(state, () -> {
             Set<String> names = names(state, quick);

@@ -30,6 +30,11 @@ record MappingNeed(MappingGroup group, Causes causes, Schema schema, ImaginedCon
     }
 
     @Override
+    public boolean hasQuickCheck() {
+        return true;
+    }
+
+    @Override
     public List<Violation> problems(ImaginedState state, boolean quick) {
         return config.showing(state, () -> {
             Set<String> names = quick && !causes.areIndirectBelow(group.prefix())

@@ -17,6 +17,11 @@ interface Need {
      */
     List<Violation> problems(ImaginedState state, boolean quick);
 
+    /** Whether {@code quick} makes a difference to {@link #problems}. */
+    default boolean hasQuickCheck() {
+        return false;
+    }
+
     /** Whether a value that is fine with nothing else stored can fail together with other stored values. */
     boolean combinesValues();
 

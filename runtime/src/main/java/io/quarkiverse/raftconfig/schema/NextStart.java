@@ -84,8 +84,15 @@ public final class NextStart {
     public List<Violation> problems(List<Change> changes, ImaginedState before) {
         ImaginedState after = before.after(changes);
         return needs(config.withReplacedLists(changes, before, after), uses.readers()).stream()
-                .filter(it -> !it.problems(after, true).isEmpty()).filter(it -> isMet(it, before))
-                .flatMap(it -> it.problems(after, false).stream()).distinct().toList();
+                .flatMap(need -> newProblems(need, before, after).stream()).distinct().toList();
+    }
+
+    private List<Violation> newProblems(Need need, ImaginedState before, ImaginedState after) {
+        List<Violation> found = need.problems(after, true);
+        if (found.isEmpty() || !isMet(need, before)) {
+            return List.of();
+        }
+        return need.hasQuickCheck() ? need.problems(after, false) : found;
     }
 
     /** If it is not, the stored values are wrong already, or the check can't run here. A write may be a step of the repair. */
