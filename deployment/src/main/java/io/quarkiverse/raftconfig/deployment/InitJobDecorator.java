@@ -46,12 +46,13 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
         for (HasMetadata item : items) {
             if (item instanceof Job job && isInitJob(job)) {
                 PodSpec pod = job.getSpec().getTemplate().getSpec();
-                PodSettings settings = new PodSettings(pod.getContainers().get(0));
+                PodSettings settings = workload.settings(pod);
                 leaveCluster(settings);
-                workload.statefulSet(items).ifPresent(set -> {
-                    follow(settings, set);
-                    restrict(pod, job.getMetadata().getName(), set.getSpec().getTemplate().getSpec());
-                });
+                workload.statefulSet(items).filter(set -> !workload.settings(set.getSpec().getTemplate().getSpec()).follows())
+                        .ifPresent(set -> {
+                            follow(settings, set);
+                            restrict(pod, job.getMetadata().getName(), set.getSpec().getTemplate().getSpec());
+                        });
             }
         }
         list.withItems(items);
@@ -73,14 +74,9 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
     }
 
     private void follow(PodSettings job, StatefulSet set) {
-        PodSettings members = new PodSettings(workload.container(set.getSpec().getTemplate().getSpec()));
-        if (members.has("follow")) {
-            return;
-        }
+        PodSettings members = workload.settings(set.getSpec().getTemplate().getSpec());
         String port = members.value("followers.port").orElse(FOLLOWERS_PORT);
-        if (!members.has("followers.port")) {
-            members.set("followers.port", port);
-        }
+        members.setDefault("followers.port", port);
         job.set("follow", set.getSpec().getServiceName() + ":" + port);
         Stream.of("peer.secret", "peer.previous-secret").flatMap(it -> members.inEnvironment(it).stream()).forEach(job::set);
     }
@@ -89,6 +85,8 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
     private void restrict(PodSpec job, String name, PodSpec members) {
         if (job.getSecurityContext() == null) {
             job.setSecurityContext(members.getSecurityContext());
+        } else if (job.getSecurityContext().getSeccompProfile() == null) {
+            job.getSecurityContext().setSeccompProfile(members.getSecurityContext().getSeccompProfile());
         }
         // These have no volume for temporary files.
         SecurityContext context = new SecurityContextBuilder(workload.container(members).getSecurityContext())

@@ -10,6 +10,7 @@ import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.builditem.ApplicationInfoBuildItem;
 import io.quarkus.kubernetes.spi.DecoratorBuildItem;
 import io.quarkus.kubernetes.spi.KubernetesDeploymentTargetBuildItem;
+import io.smallrye.config.SmallRyeConfig;
 
 /** With {@code quarkus-kubernetes}, the generated manifests have what the nodes need, for each target. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
@@ -20,7 +21,8 @@ final class KubernetesProcessor {
         // Without that extension there are no targets, and the classes of the decorators can't be loaded.
         targets.stream().filter(KubernetesDeploymentTargetBuildItem::isEnabled)
                 .map(KubernetesDeploymentTargetBuildItem::getName).distinct().forEach(it -> {
-                    Workload workload = new Workload(name(it, application));
+                    Workload workload = new Workload(name(it, application),
+                            ConfigProvider.getConfig().unwrap(SmallRyeConfig.class));
                     decorators.produce(new DecoratorBuildItem(it, new StatefulSetDecorator(it, workload)));
                     decorators.produce(new DecoratorBuildItem(it, new ReadinessDecorator(workload)));
                     decorators.produce(new DecoratorBuildItem(it, new InitJobDecorator(workload)));

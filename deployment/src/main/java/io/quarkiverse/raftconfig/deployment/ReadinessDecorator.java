@@ -14,9 +14,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 
 /** Generated pods stay ready while the store is down, unless the application has chosen its readiness. */
 final class ReadinessDecorator extends Decorator<KubernetesListBuilder> {
-    private static final String SETTING = "health.readiness";
-    static final String VARIABLE = PodSettings.variable(SETTING);
-
     private final Workload workload;
 
     ReadinessDecorator(Workload workload) {
@@ -45,9 +42,6 @@ final class ReadinessDecorator extends Decorator<KubernetesListBuilder> {
     }
 
     private void complete(PodSpec pod) {
-        PodSettings settings = new PodSettings(workload.container(pod));
-        if (!settings.has(SETTING)) {
-            settings.set(SETTING, "once");
-        }
+        workload.settings(pod).setDefault("health.readiness", "once");
     }
 }

@@ -1,16 +1,18 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import static io.quarkiverse.raftconfig.settings.RaftConfigSettings.key;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -19,23 +21,13 @@ import io.dekorate.kubernetes.decorator.ApplicationContainerDecorator;
 import io.dekorate.kubernetes.decorator.Decorator;
 import io.dekorate.kubernetes.decorator.NamedResourceDecorator;
 import io.dekorate.kubernetes.decorator.ResourceProvidingDecorator;
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesListBuilder;
-import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.ProbeBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
 /**
@@ -46,13 +38,7 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
     private static final Logger LOG = Logger.getLogger("io.quarkiverse.raftconfig");
     private static final Pattern DOCUMENTS = Pattern.compile("^---$", Pattern.MULTILINE);
     private static final String OPENSHIFT = "openshift";
-    private static final String HEADLESS = "-peers";
-    private static final String FOUNDERS = "QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS";
     private static final String VERSION = "app.kubernetes.io/version";
-
-    /** The times of a generated probe, if the application has set none. */
-    private static final Probe QUARKUS_DEFAULTS = new ProbeBuilder().withInitialDelaySeconds(5).withPeriodSeconds(10)
-            .withTimeoutSeconds(10).withSuccessThreshold(1).withFailureThreshold(3).build();
 
     private final String target;
     private final Workload workload;
@@ -73,31 +59,33 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
 
     @Override
     public void visit(KubernetesListBuilder list) {
-        if (workload.statefulSet(list.buildItems()).isEmpty()) {
+        List<HasMetadata> items = new ArrayList<>(list.buildItems());
+        StatefulSet set = workload.statefulSet(items).orElse(null);
+        if (set == null) {
             LOG.warnf(
                     "The generated manifest %s.yml has no StatefulSet, so its pods lose their data. This is fine for followers. "
                             + "For members of a cluster of quarkus-raft-config, %s",
                     target, way());
             return;
         }
-        List<HasMetadata> items = new ArrayList<>();
-        for (HasMetadata item : list.buildItems()) {
-            if (item instanceof StatefulSet set && workload.owns(set)) {
-                String name = set.getMetadata().getName();
-                int first = items.size();
-                items.add(completed(set, (StatefulSet) template("statefulset.yaml", name).get(0)));
-                template("services.yaml", name).stream().filter(it -> it.getMetadata().getName().endsWith(HEADLESS))
-                        .forEach(items::add);
-                items.addAll(template("poddisruptionbudget.yaml", name));
-                items.subList(first, items.size())
-                        .forEach(it -> it.getMetadata().setNamespace(set.getMetadata().getNamespace()));
-            } else if (item instanceof Service service && workload.owns(service)) {
-                items.add(new ServiceBuilder(service).editSpec().removeFromSelector(VERSION).endSpec().build());
-            } else {
-                items.add(item);
-            }
+        items.stream().filter(workload::owns).forEach(StatefulSetDecorator::selectAllVersions);
+        if (!settings(set).follows()) {
+            complete(set, template("statefulset.yaml", StatefulSet.class).getSpec());
+            Stream.concat(headlessService(set, items).stream(), budget(set, items).stream()).forEach(it -> {
+                it.getMetadata().setNamespace(set.getMetadata().getNamespace());
+                items.add(it);
+            });
         }
         list.withItems(items);
+    }
+
+    /** The selector of a StatefulSet can't be changed, and during an update it has pods of two versions. */
+    private static void selectAllVersions(HasMetadata item) {
+        if (item instanceof StatefulSet set) {
+            set.setSpec(set.getSpec().edit().editSelector().removeFromMatchLabels(VERSION).endSelector().build());
+        } else if (item instanceof Service service) {
+            service.setSpec(service.getSpec().edit().removeFromSelector(VERSION).build());
+        }
     }
 
     /** Quarkus ignores the kind of deployment for other targets than these two. */
@@ -108,125 +96,109 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
         };
     }
 
-    private static List<HasMetadata> template(String file, String name) {
+    /** The first resource of the file. */
+    private <T> T template(String file, Class<T> kind) {
         try (InputStream in = Objects.requireNonNull(StatefulSetDecorator.class.getResourceAsStream("/k8s/" + file), file)) {
-            String yaml = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("shop", name);
-            List<HasMetadata> resources = new ArrayList<>();
-            for (String document : DOCUMENTS.split(yaml, -1)) {
-                resources.add(Serialization.unmarshal(document, HasMetadata.class));
-            }
-            return resources;
+            String yaml = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("shop", workload.name());
+            return Serialization.unmarshal(DOCUMENTS.split(yaml, -1)[0], kind);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private StatefulSet completed(StatefulSet set, StatefulSet template) {
+    private PodSettings settings(StatefulSet set) {
+        return workload.settings(set.getSpec().getTemplate().getSpec());
+    }
+
+    private void complete(StatefulSet set, StatefulSetSpec wanted) {
         StatefulSetSpec spec = set.getSpec();
-        StatefulSetSpec wanted = template.getSpec();
-        // 1 is the default of quarkus.kubernetes.replicas.
-        Integer replicas = spec.getReplicas() == null || spec.getReplicas() == 1 ? wanted.getReplicas() : spec.getReplicas();
-        return new StatefulSetBuilder(set).editSpec()
-                .withReplicas(replicas)
-                // The selector of a StatefulSet can't be changed, so it must not have the version.
-                .editSelector().removeFromMatchLabels(VERSION).endSelector()
-                .withServiceName(wanted.getServiceName())
-                .withPodManagementPolicy(wanted.getPodManagementPolicy())
-                .withPersistentVolumeClaimRetentionPolicy(wanted.getPersistentVolumeClaimRetentionPolicy())
-                .withVolumeClaimTemplates(merged(wanted.getVolumeClaimTemplates(), spec.getVolumeClaimTemplates(),
-                        it -> it.getMetadata().getName()))
-                .editTemplate().withSpec(completed(spec.getTemplate().getSpec(), wanted.getTemplate().getSpec(), replicas))
-                .endTemplate()
-                .endSpec().build();
-    }
-
-    private PodSpec completed(PodSpec pod, PodSpec wanted, int replicas) {
-        List<Container> containers = new ArrayList<>(pod.getContainers());
-        Container own = workload.container(pod);
-        containers.set(containers.indexOf(own), completed(own, wanted.getContainers().get(0), replicas));
-        PodSpecBuilder builder = new PodSpecBuilder(pod).withContainers(containers)
-                .withEnableServiceLinks(wanted.getEnableServiceLinks())
-                .withTerminationGracePeriodSeconds(Math.max(wanted.getTerminationGracePeriodSeconds(),
-                        Objects.requireNonNullElse(pod.getTerminationGracePeriodSeconds(), 0L)))
-                .withVolumes(merged(wanted.getVolumes(), pod.getVolumes(), it -> it.getName()));
-        if (pod.getTopologySpreadConstraints().isEmpty()) {
-            builder.withTopologySpreadConstraints(wanted.getTopologySpreadConstraints());
+        if ("OrderedReady".equals(spec.getPodManagementPolicy())) {
+            throw workload.cannotKeep("with podManagementPolicy: OrderedReady, the first pod would wait for the others forever",
+                    "Remove that line");
         }
-        if (pod.getAffinity() == null) {
-            builder.withAffinity(wanted.getAffinity());
+        spec.setPodManagementPolicy(wanted.getPodManagementPolicy());
+        if (spec.getPersistentVolumeClaimRetentionPolicy() == null) {
+            spec.setPersistentVolumeClaimRetentionPolicy(wanted.getPersistentVolumeClaimRetentionPolicy());
         }
-        if (pod.getServiceAccountName() == null) {
-            // Otherwise the application uses the API of Kubernetes.
-            builder.withAutomountServiceAccountToken(wanted.getAutomountServiceAccountToken());
-        }
-        if (pod.getSecurityContext() == null) {
-            builder.withSecurityContext(wanted.getSecurityContext());
-            if (target.equals(OPENSHIFT)) {
-                // OpenShift chooses them for each project, and rejects pods with others.
-                builder.editSecurityContext().withRunAsUser(null).withRunAsGroup(null).withFsGroup(null).endSecurityContext();
-            }
-        }
-        return builder.build();
-    }
-
-    private static Container completed(Container container, Container wanted, int replicas) {
-        ContainerBuilder builder = new ContainerBuilder(container)
-                .withPorts(merged(wanted.getPorts().stream().filter(it -> it.getName().equals("peer")).toList(),
-                        container.getPorts(), it -> it.getName()))
-                .withEnv(merged(
-                        wanted.getEnv().stream().filter(it -> !it.getName().equals(ReadinessDecorator.VARIABLE))
-                                .map(it -> it.getName().equals(FOUNDERS) ? founders(it, replicas) : it)
-                                .toList(),
-                        container.getEnv(), it -> it.getName()))
-                .withVolumeMounts(merged(wanted.getVolumeMounts(), container.getVolumeMounts(), it -> it.getName()))
-                .withResources(withRequests(container.getResources(), wanted.getResources().getRequests()))
-                .withStartupProbe(timed(container.getStartupProbe(), wanted.getStartupProbe()))
-                .withReadinessProbe(timed(container.getReadinessProbe(), wanted.getReadinessProbe()))
-                .withLivenessProbe(timed(container.getLivenessProbe(), wanted.getLivenessProbe()))
-                .withLifecycle(container.getLifecycle() == null ? wanted.getLifecycle() : container.getLifecycle())
-                .withSecurityContext(container.getSecurityContext() == null ? wanted.getSecurityContext()
-                        : container.getSecurityContext());
-        if (container.getStartupProbe() == null) {
-            LOG.warn("The generated Kubernetes manifest has no startup probe, so an update does not wait for the nodes of "
-                    + "quarkus-raft-config. Add the extension quarkus-smallrye-health");
-        }
-        return builder.build();
-    }
-
-    /** A limit without a request is also the request. */
-    private static ResourceRequirements withRequests(@Nullable ResourceRequirements own, Map<String, Quantity> wanted) {
-        ResourceRequirements resources = own == null ? new ResourceRequirements() : own;
-        Map<String, Quantity> requests = new LinkedHashMap<>(wanted);
-        requests.keySet().removeAll(resources.getLimits().keySet());
-        requests.putAll(resources.getRequests());
-        return new ResourceRequirementsBuilder(resources).withRequests(requests).build();
-    }
-
-    /** The path and the port are those of the application, and so are the times that it has set. */
-    private static @Nullable Probe timed(@Nullable Probe own, Probe wanted) {
-        return own == null ? null
-                : new ProbeBuilder(own)
-                        .withInitialDelaySeconds(time(own, wanted, Probe::getInitialDelaySeconds))
-                        .withPeriodSeconds(time(own, wanted, Probe::getPeriodSeconds))
-                        .withTimeoutSeconds(time(own, wanted, Probe::getTimeoutSeconds))
-                        .withSuccessThreshold(time(own, wanted, Probe::getSuccessThreshold))
-                        .withFailureThreshold(time(own, wanted, Probe::getFailureThreshold)).build();
-    }
-
-    private static @Nullable Integer time(Probe own, Probe wanted, Function<Probe, Integer> field) {
-        return Objects.equals(field.apply(own), field.apply(QUARKUS_DEFAULTS)) ? field.apply(wanted) : field.apply(own);
+        completeReplicas(spec, settings(set), wanted.getReplicas());
+        completeServiceName(spec, settings(set), wanted.getServiceName());
+        new MemberPod(workload, spec.getTemplate().getSpec(), wanted.getTemplate().getSpec())
+                .complete(target.equals(OPENSHIFT));
+        new MemberVolumes(workload, spec, wanted).complete();
     }
 
     /** The cluster is founded when all founders run. */
-    private static EnvVar founders(EnvVar wanted, int replicas) {
-        return new EnvVar(wanted.getName(), String.valueOf(Math.min(replicas, Integer.parseInt(wanted.getValue()))), null);
+    private void completeReplicas(StatefulSetSpec spec, PodSettings settings, int usual) {
+        Optional<Integer> founders = settings.number("discovery.replicas");
+        // Quarkus writes 1 if the application has set nothing.
+        if (Objects.requireNonNullElse(spec.getReplicas(), 1) == 1
+                && !PodSettings.isWritten(workload.config().getConfigValue("quarkus." + target + ".replicas"))) {
+            spec.setReplicas(Math.max(usual, founders.orElse(usual)));
+        }
+        int replicas = spec.getReplicas();
+        if (replicas > 0 && replicas < founders.orElse(0)) {
+            throw workload.cannotKeep("it has " + replicas + " replicas, but " + key("discovery.replicas") + " is "
+                    + founders.orElseThrow() + ", so they would never found a cluster", "Raise the first or lower the second");
+        }
+        settings.setDefault("discovery.replicas", String.valueOf(replicas == 0 ? usual : Math.min(replicas, usual)));
     }
 
-    /** Those of the application, and the wanted ones that it does not have. */
-    private static <T> List<T> merged(List<T> wanted, List<T> own, Function<T, String> name) {
-        List<T> merged = new ArrayList<>(own);
-        wanted.stream().filter(it -> own.stream().noneMatch(other -> name.apply(other).equals(name.apply(it))))
-                .forEach(merged::add);
-        return merged;
+    private void completeServiceName(StatefulSetSpec spec, PodSettings settings, String usual) {
+        // Quarkus writes the name of the ordinary Service if the application has set nothing.
+        if (spec.getServiceName() == null || spec.getServiceName().equals(workload.name())) {
+            spec.setServiceName(usual);
+        }
+        String name = spec.getServiceName();
+        String discovered = settings.value("discovery.service").orElse(name);
+        if (!(discovered + ".").startsWith(name + ".") && !discovered.startsWith("$(")) {
+            throw workload.cannotKeep(
+                    key("discovery.service") + " is " + discovered + ", but the Service of the pods is " + name,
+                    "Remove that setting, or set the serviceName of the StatefulSet");
+        }
+        settings.setDefault("discovery.service", name);
+    }
+
+    /** Empty if the application has written it. */
+    private Optional<HasMetadata> headlessService(StatefulSet set, List<HasMetadata> manifest) {
+        String name = set.getSpec().getServiceName();
+        for (HasMetadata item : manifest) {
+            if (item instanceof Service own && name.equals(own.getMetadata().getName())) {
+                if (!"None".equals(own.getSpec().getClusterIP())
+                        || !Boolean.TRUE.equals(own.getSpec().getPublishNotReadyAddresses())) {
+                    throw workload.cannotKeep("the pods would not find each other by the Service " + name,
+                            "Remove it, or set clusterIP: None and publishNotReadyAddresses: true");
+                }
+                return Optional.empty();
+            }
+        }
+        Service service = template("services.yaml", Service.class);
+        service.getMetadata().setName(name);
+        settings(set).number("peer.port").ifPresent(service.getSpec().getPorts().get(0)::setPort);
+        return Optional.of(service);
+    }
+
+    /** Empty if the application has written one: Kubernetes never evicts a pod that has two. */
+    private Optional<HasMetadata> budget(StatefulSet set, List<HasMetadata> manifest) {
+        PodDisruptionBudget budget = template("poddisruptionbudget.yaml", PodDisruptionBudget.class);
+        for (HasMetadata item : manifest) {
+            if (item instanceof PodDisruptionBudget own) {
+                if (selects(own.getSpec().getSelector(), set.getSpec().getTemplate().getMetadata().getLabels())) {
+                    return Optional.empty();
+                } else if (workload.owns(own)) {
+                    budget.getMetadata().setName(set.getSpec().getServiceName());
+                }
+            }
+        }
+        return Optional.of(budget);
+    }
+
+    private static boolean selects(@Nullable LabelSelector selector, Map<String, String> labels) {
+        return selector != null && labels.entrySet().containsAll(selector.getMatchLabels().entrySet())
+                && selector.getMatchExpressions().stream().allMatch(it -> switch (it.getOperator()) {
+                    case "In" -> it.getValues().contains(labels.get(it.getKey()));
+                    case "NotIn" -> !it.getValues().contains(labels.get(it.getKey()));
+                    case "Exists" -> labels.containsKey(it.getKey());
+                    default -> !labels.containsKey(it.getKey());
+                });
     }
 }

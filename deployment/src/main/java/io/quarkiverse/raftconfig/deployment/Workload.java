@@ -7,14 +7,17 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.SmallRyeConfig;
 
 /**
  * Finds the application in a manifest. Quarkus adds what is in {@code src/main/kubernetes}, such as a database or a sidecar,
  * and that must stay as it is.
  *
  * @param name which Quarkus gives to the Deployment or StatefulSet, its container and its Service
+ * @param config with which the application is built
  */
-record Workload(String name) {
+record Workload(String name, SmallRyeConfig config) {
     boolean owns(HasMetadata resource) {
         return resource.getMetadata() != null && name.equals(resource.getMetadata().getName());
     }
@@ -27,5 +30,16 @@ record Workload(String name) {
     Container container(PodSpec pod) {
         return pod.getContainers().stream().filter(it -> name.equals(it.getName())).findFirst()
                 .orElse(pod.getContainers().get(0));
+    }
+
+    PodSettings settings(PodSpec pod) {
+        return new PodSettings(container(pod), config);
+    }
+
+    /** Fails the build. */
+    ConfigurationException cannotKeep(String what, String remedy) {
+        return new ConfigurationException(
+                "The generated manifest of " + name + " can't run members of quarkus-raft-config: " + what + ". " + remedy
+                        + ".");
     }
 }

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import static io.quarkiverse.raftconfig.deployment.Generated.decorated;
+import static io.quarkiverse.raftconfig.deployment.Generated.one;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -10,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.KubernetesListBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -57,14 +58,6 @@ class InitJobDecoratorTest {
         assertThat(ofSet(manifest)).doesNotContainKey(PORT);
     }
 
-    private static List<HasMetadata> decorated(HasMetadata... items) {
-        KubernetesListBuilder list = new KubernetesListBuilder().withItems(items);
-        Workload shop = new Workload("shop");
-        new StatefulSetDecorator("kubernetes", shop).visit(list);
-        new InitJobDecorator(shop).visit(list);
-        return list.buildItems();
-    }
-
     private static Job job(EnvVar... environment) {
         return new JobBuilder().withNewMetadata().withName("shop-flyway-init").endMetadata()
                 .withNewSpec().withTemplate(pod(environment)).endSpec().build();
@@ -81,15 +74,11 @@ class InitJobDecoratorTest {
     }
 
     private static Map<String, String> ofJob(List<HasMetadata> manifest) {
-        return environment(first(Job.class, manifest).getSpec().getTemplate());
+        return environment(one(Job.class, manifest).getSpec().getTemplate());
     }
 
     private static Map<String, String> ofSet(List<HasMetadata> manifest) {
-        return environment(first(StatefulSet.class, manifest).getSpec().getTemplate());
-    }
-
-    private static <T> T first(Class<T> kind, List<HasMetadata> manifest) {
-        return manifest.stream().filter(kind::isInstance).map(kind::cast).findFirst().orElseThrow();
+        return environment(one(StatefulSet.class, manifest).getSpec().getTemplate());
     }
 
     private static Map<String, String> environment(PodTemplateSpec pod) {

@@ -48,6 +48,7 @@ class KubernetesTargetsTest {
                     quarkus.kubernetes.deployment-kind=StatefulSet
                     quarkus.openshift.deployment-kind=StatefulSet
                     quarkus.openshift.service-account=shop
+                    quarkus.openshift.replicas=1
                     quarkus.openshift.resources.requests.cpu=2
                     quarkus.openshift.resources.limits.memory=200Mi
                     quarkus.openshift.readiness-probe.period=7s
@@ -82,11 +83,12 @@ class KubernetesTargetsTest {
 
     @Test
     void thePodsAreThoseOfTheManifestsInTheRepository() throws IOException {
-        // given the pods of k8s/, without the memory limit, which depends on the application
+        // given the pods of k8s/, without the memory limit and the options of the JVM, which depend on the application
         PodSpec written;
         try (InputStream in = KubernetesTargetsTest.class.getResourceAsStream("/k8s/statefulset.yaml")) {
             written = new PodSpecBuilder(Serialization.unmarshal(in, StatefulSet.class).getSpec().getTemplate().getSpec())
-                    .editFirstContainer().editResources().withLimits(Map.of()).endResources().endContainer().build();
+                    .editFirstContainer().removeMatchingFromEnv(it -> it.getName().equals("JAVA_TOOL_OPTIONS"))
+                    .editResources().withLimits(Map.of()).endResources().endContainer().build();
         }
 
         // when the build generates them
@@ -111,6 +113,10 @@ class KubernetesTargetsTest {
 
         // then a pod with a service account gets its token
         assertThat(pod.getAutomountServiceAccountToken()).isNull();
+
+        // and one replica stays one
+        assertThat(set(manifest("openshift")).getSpec().getReplicas()).isOne();
+        assertThat(set(manifest("kubernetes")).getSpec().getReplicas()).isEqualTo(3);
 
         // and the readiness is that of the application
         assertThat(container.getEnv()).filteredOn(it -> it.getName().equals(READINESS)).extracting(EnvVar::getValue)

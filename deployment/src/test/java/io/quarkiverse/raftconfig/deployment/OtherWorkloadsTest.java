@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import static io.quarkiverse.raftconfig.deployment.Generated.decorated;
+import static io.quarkiverse.raftconfig.deployment.Generated.one;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -14,7 +16,6 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.KubernetesListBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -75,15 +76,6 @@ class OtherWorkloadsTest {
         assertThat(containers.get(1).getEnv()).containsExactly(ONCE);
     }
 
-    private static List<HasMetadata> decorated(HasMetadata... items) {
-        KubernetesListBuilder list = new KubernetesListBuilder().withItems(items);
-        Workload shop = new Workload("shop");
-        new StatefulSetDecorator("kubernetes", shop).visit(list);
-        new ReadinessDecorator(shop).visit(list);
-        new InitJobDecorator(shop).visit(list);
-        return list.buildItems();
-    }
-
     private static StatefulSet set(String name, String... containers) {
         return new StatefulSetBuilder().withNewMetadata().withName(name).endMetadata()
                 .withNewSpec().withNewSelector().endSelector().withTemplate(pod(containers)).endSpec().build();
@@ -112,7 +104,4 @@ class OtherWorkloadsTest {
         return pod.getSpec().getContainers();
     }
 
-    private static <T> T one(Class<T> kind, List<HasMetadata> manifest) {
-        return manifest.stream().filter(kind::isInstance).map(kind::cast).findFirst().orElseThrow();
-    }
 }
