@@ -33,6 +33,7 @@
         <module>deployment</module>
         <module>rest/runtime</module>
         <module>rest/deployment</module>
+        <module>store</module>
         <module>integration-tests</module>
     </modules>
 
@@ -650,12 +651,12 @@
             </properties>
         </profile>
         <profile>
-            <!-- Nothing but KubernetesIT: ./mvnw verify -Pkubernetes -pl integration-tests/cluster -am -->
+            <!-- Nothing but the tests on Kubernetes: ./mvnw verify -Pkubernetes -pl integration-tests/cluster -am -->
             <id>kubernetes</id>
             <properties>
                 <test>none</test>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>KubernetesIT</it.test>
+                <it.test>Kubernetes*IT</it.test>
                 <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
             </properties>
         </profile>

@@ -31,10 +31,11 @@
 
     <profiles>
         <profile>
-            <!-- An application with Flyway, for KubernetesIT: see the profile of the same name in the parent POM. -->
+            <!-- Applications for KubernetesIT and KubernetesStoreIT: see the profile of the same name in the parent POM. -->
             <id>kubernetes</id>
             <modules>
                 <module>ledger</module>
+                <module>payments</module>
             </modules>
         </profile>
         <profile>

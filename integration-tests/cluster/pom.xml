@@ -30,6 +30,7 @@
         <cluster.app>${project.basedir}/../app/target/quarkus-app/quarkus-run.jar</cluster.app>
         <!-- If it is set, replicas run this native executable of the same application instead. -->
         <cluster.executable/>
+        <cluster.store>${project.basedir}/../../store/target/quarkus-app/quarkus-run.jar</cluster.store>
         <cluster.orders-app>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</cluster.orders-app>
         <cluster.app-for-archive>${project.basedir}/../app/target/app-for-archive/quarkus-run.jar</cluster.app-for-archive>
         <cluster.next-version>${project.basedir}/../app/target/next-version/quarkus-run.jar</cluster.next-version>
@@ -78,6 +79,7 @@
                     <systemPropertyVariables>
                         <cluster.fork>${surefire.forkNumber}</cluster.fork>
                         <cluster.app>${cluster.app}</cluster.app>
+                        <cluster.store>${cluster.store}</cluster.store>
                         <cluster.live>${project.basedir}/../live/target/quarkus-app/quarkus-run.jar</cluster.live>
                         <cluster.executable>${cluster.executable}</cluster.executable>
                         <cluster.app-for-archive>${cluster.app-for-archive}</cluster.app-for-archive>
@@ -124,6 +126,19 @@
                     </exclusions>
                 </dependency>
 
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-store</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
                 <dependency>
                     <groupId>io.quarkiverse.raftconfig</groupId>
                     <artifactId>quarkus-raft-config-it-live</artifactId>
@@ -249,6 +264,7 @@
             <properties>
                 <cluster.executable>${project.basedir}/../app/target/shop-runner</cluster.executable>
                 <cluster.orders-app>${project.basedir}/../orders/target/orders-runner</cluster.orders-app>
+                <cluster.store>${project.basedir}/../../store/target/store-runner</cluster.store>
             </properties>
         </profile>
         <profile>
@@ -329,6 +345,19 @@
                 <!-- Only for the order of the reactor. -->
                 <dependency>
                     <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-it-payments</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
                     <artifactId>quarkus-raft-config-it-ledger</artifactId>
                     <version>${project.version}</version>
                     <type>pom</type>
@@ -346,6 +375,8 @@
                     <plugin>
                         <artifactId>maven-failsafe-plugin</artifactId>
                         <configuration>
+                            <!-- A machine can run only one kubelet. -->
+                            <forkCount>1</forkCount>
                             <systemPropertyVariables>
                                 <kubernetes.directory>${kubernetes.directory}</kubernetes.directory>
                                 <kubernetes.stops>${kubernetes.stops}</kubernetes.stops>

@@ -98,6 +98,7 @@
                     </environmentVariables>
                     <systemPropertyVariables>
                         <keycloak.app>${project.build.directory}/quarkus-app/quarkus-run.jar</keycloak.app>
+                        <keycloak.store>${project.basedir}/../../store/target/quarkus-app/quarkus-run.jar</keycloak.store>
                         <keycloak.home>${project.build.directory}/keycloak-${keycloak.version}</keycloak.home>
                     </systemPropertyVariables>
                 </configuration>

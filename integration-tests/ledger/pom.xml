@@ -61,6 +61,20 @@
                             <goal>build</goal>
                         </goals>
                     </execution>
+                    <execution>
+                        <!-- A cluster of one. -->
+                        <id>alone</id>
+                        <goals>
+                            <goal>build</goal>
+                        </goals>
+                        <configuration>
+                            <properties>
+                                <quarkus.package.output-directory>alone/quarkus-app</quarkus.package.output-directory>
+                                <quarkus.kubernetes.output-directory>target/alone/kubernetes</quarkus.kubernetes.output-directory>
+                                <quarkus.kubernetes.replicas>1</quarkus.kubernetes.replicas>
+                            </properties>
+                        </configuration>
+                    </execution>
                 </executions>
             </plugin>
         </plugins>

@@ -37,7 +37,7 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
     @SuppressWarnings({ "unchecked", "rawtypes" })
     public Class<? extends Decorator>[] after() {
         return new Class[] { ResourceProvidingDecorator.class, NamedResourceDecorator.class,
-                ApplicationContainerDecorator.class, StatefulSetDecorator.class, ReadinessDecorator.class };
+                ApplicationContainerDecorator.class, StatefulSetDecorator.class, FollowerDecorator.class };
     }
 
     @Override
@@ -59,7 +59,7 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
     }
 
     /** The manifest may have Jobs of the user, also incomplete ones. */
-    private static boolean isInitJob(Job job) {
+    static boolean isInitJob(Job job) {
         return Optional.ofNullable(job.getSpec()).map(it -> it.getTemplate()).map(it -> it.getSpec())
                 .flatMap(it -> it.getContainers().stream().findFirst()).stream().flatMap(it -> it.getEnv().stream())
                 .anyMatch(it -> it.getName().equals("QUARKUS_INIT_AND_EXIT"));

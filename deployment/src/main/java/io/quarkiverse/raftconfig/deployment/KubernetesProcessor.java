@@ -26,6 +26,7 @@ final class KubernetesProcessor {
                     decorators.produce(new DecoratorBuildItem(it, new StatefulSetDecorator(it, workload)));
                     decorators.produce(new DecoratorBuildItem(it, new ReadinessDecorator(workload)));
                     decorators.produce(new DecoratorBuildItem(it, new InitJobDecorator(workload)));
+                    decorators.produce(new DecoratorBuildItem(it, new FollowerDecorator(workload)));
                 });
     }
 

@@ -62,10 +62,12 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
         List<HasMetadata> items = new ArrayList<>(list.buildItems());
         StatefulSet set = workload.statefulSet(items).orElse(null);
         if (set == null) {
-            LOG.warnf(
-                    "The generated manifest %s.yml has no StatefulSet, so its pods lose their data. This is fine for followers. "
-                            + "For members of a cluster of quarkus-raft-config, %s",
-                    target, way());
+            if (workload.followers(items).isEmpty()) {
+                LOG.warnf(
+                        "The generated manifest %s.yml has no StatefulSet, so its pods lose their data. This is fine for followers. "
+                                + "For members of a cluster of quarkus-raft-config, %s",
+                        target, way());
+            }
             return;
         }
         items.stream().filter(workload::owns).forEach(StatefulSetDecorator::selectAllVersions);

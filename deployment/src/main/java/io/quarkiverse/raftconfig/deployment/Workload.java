@@ -6,7 +6,11 @@ import java.util.Optional;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.SmallRyeConfig;
 
@@ -34,6 +38,25 @@ record Workload(String name, SmallRyeConfig config) {
 
     PodSettings settings(PodSpec pod) {
         return new PodSettings(container(pod), config);
+    }
+
+    /** The pods of the application, and of its migrations, that follow a cluster. */
+    List<PodTemplateSpec> followers(List<HasMetadata> manifest) {
+        return manifest.stream().filter(it -> owns(it) || (it instanceof Job job && InitJobDecorator.isInitJob(job)))
+                .flatMap(it -> pod(it).stream()).filter(it -> settings(it.getSpec()).follows()).toList();
+    }
+
+    private static Optional<PodTemplateSpec> pod(HasMetadata resource) {
+        if (resource instanceof Deployment deployment) {
+            return Optional.of(deployment.getSpec().getTemplate());
+        } else if (resource instanceof StatefulSet set) {
+            return Optional.of(set.getSpec().getTemplate());
+        } else if (resource instanceof Job job) {
+            return Optional.of(job.getSpec().getTemplate());
+        } else if (resource instanceof CronJob job) {
+            return Optional.of(job.getSpec().getJobTemplate().getSpec().getTemplate());
+        }
+        return Optional.empty();
     }
 
     /** Fails the build. */

@@ -24,6 +24,7 @@ final class Generated {
                 .withSources(new PropertiesConfigSource(properties, "application.properties", 250)).build());
         new StatefulSetDecorator("kubernetes", shop).visit(list);
         new ReadinessDecorator(shop).visit(list);
+        new FollowerDecorator(shop).visit(list);
         new InitJobDecorator(shop).visit(list);
         return list.buildItems();
     }

@@ -117,9 +117,9 @@ public final class Replica implements AutoCloseable {
     }
 
     /** Writes a text file to the directory in which the process runs. */
-    void writeFile(String name, String content) {
+    public void writeFile(String name, String content) {
         try {
-            Files.createDirectories(directory);
+            Files.createDirectories(directory.resolve(name).getParent());
             Files.writeString(directory.resolve(name), content);
         } catch (IOException e) {
             throw new UncheckedIOException("could not write " + name + " for replica " + id, e);

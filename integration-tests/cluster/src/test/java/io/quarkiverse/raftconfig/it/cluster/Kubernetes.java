@@ -37,7 +37,6 @@ final class Kubernetes implements AutoCloseable {
         kubernetes.script("down");
         try {
             kubernetes.script("up");
-            kubernetes.images("shop", ThreeReplicas.jar().toAbsolutePath().resolveSibling(""));
         } catch (RuntimeException | Error e) {
             kubernetes.close();
             throw e;
@@ -61,6 +60,14 @@ final class Kubernetes implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** As a drain does. Fails if a disruption budget forbids it. */
+    void evict(String namespace, String pod) {
+        Path eviction = file("eviction.json",
+                "{\"apiVersion\": \"policy/v1\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"" + pod + "\"}}");
+        run("kubectl", "create", "--raw", "/api/v1/namespaces/" + namespace + "/pods/" + pod + "/eviction", "-f",
+                eviction.toString());
     }
 
     /** Starts a class of the tests in the network of the cluster. It must need no library. */

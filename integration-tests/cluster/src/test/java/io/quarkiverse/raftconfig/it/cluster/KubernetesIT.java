@@ -43,6 +43,7 @@ class KubernetesIT {
     @BeforeAll
     static void start() throws IOException {
         kubernetes = Kubernetes.start(Path.of(ThreeReplicas.required("kubernetes.directory")).toAbsolutePath());
+        kubernetes.images("shop", ThreeReplicas.jar().toAbsolutePath().resolveSibling(""));
         shop = new KubernetesShop(kubernetes, "written");
         shop.apply(manifests());
     }
@@ -74,8 +75,9 @@ class KubernetesIT {
             });
             shop.kubectl("wait", "--for=jsonpath={.status.disruptionsAllowed}=1", "poddisruptionbudget/shop", "--timeout=60s");
             writes.during("eviction", () -> shop.replaced("shop-0", () -> {
-                evict("shop-0");
-                assertThatThrownBy(() -> evict("shop-1")).as("one at a time").hasMessageContaining("disruption budget");
+                kubernetes.evict("written", "shop-0");
+                assertThatThrownBy(() -> kubernetes.evict("written", "shop-1")).as("one at a time")
+                        .hasMessageContaining("disruption budget");
             }));
 
             // then all that was acknowledged is there
@@ -318,6 +320,28 @@ class KubernetesIT {
         its.stop();
     }
 
+    @ParameterizedTest
+    @CsvSource({ "., 3", "alone, 1" })
+    void aManifestWithTheApplicationsOwnPartsStartsAndCanBeEvicted(String build, int replicas) throws IOException {
+        // given an application with its own budget, volumes, security context and peer port
+        Path ledger = Path.of(ThreeReplicas.required("cluster.ledger")).resolve(build);
+        String namespace = "own-" + replicas;
+        kubernetes.images(namespace, ledger.resolve("quarkus-app"));
+        KubernetesShop own = new KubernetesShop(kubernetes, namespace);
+        own.apply(generated(ledger, namespace + ":1"));
+        own.awaitMembers(replicas, 0);
+        own.put("load.1", "kept");
+
+        // when a pod is evicted
+        own.kubectl("wait", "--for=jsonpath={.status.disruptionsAllowed}=1", "poddisruptionbudget/ledger", "--timeout=60s");
+        own.replaced("shop-0", () -> kubernetes.evict(namespace, "shop-0"));
+
+        // then it comes back with its data
+        assertThat(own.written()).containsEntry("load.1", "kept");
+        assertThat(own.volume("raft-config-data-shop-0").resolve("node")).isNotEmptyDirectory();
+        own.stop();
+    }
+
     @Test
     void thePodsRunWithTheUserThatOpenShiftChooses() throws IOException {
         // given the manifests with the component for OpenShift, which name no user
@@ -388,12 +412,6 @@ class KubernetesIT {
         try (Stream<Path> files = Files.list(directory)) {
             return files.max(Path::compareTo).orElseThrow();
         }
-    }
-
-    private static void evict(String pod) {
-        Path eviction = kubernetes.file("eviction.json",
-                "{\"apiVersion\": \"policy/v1\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"" + pod + "\"}}");
-        shop.kubectl("create", "--raw", "/api/v1/namespaces/written/pods/" + pod + "/eviction", "-f", eviction.toString());
     }
 
     @Test

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.Test;
@@ -208,6 +211,23 @@ class ManifestsTest {
         assertThat(toPeerPort.get(0).getFrom().get(0).getPodSelector().getMatchLabels()).isEqualTo(SHOP);
         assertThat(toPeerPort.get(0).getFrom().get(0).getNamespaceSelector()).isNull();
         assertThat(toPeerPort.get(0).getFrom().get(0).getIpBlock()).isNull();
+    }
+
+    @Test
+    void theStoreHasTheSameManifestsUnderItsOwnName() throws IOException {
+        List<String> renamed = new ArrayList<>();
+        for (JsonNode file : Manifests.kustomization().path("resources")) {
+            renamed.add(Files.readString(Manifests.DIRECTORY.resolve(file.asText())).replaceAll("(?m)^ *#.*\n", "")
+                    .replace("shop", "raft-config"));
+        }
+        String expected = "# Generated from the manifests in k8s/, whose comments explain it. Don't edit it: add a patch to kustomization.yaml.\n"
+                + String.join("---\n", renamed);
+        Path members = Manifests.DIRECTORY.resolve("store/members.yaml");
+        if ("write".equals(System.getProperty("raft.manifests"))) {
+            Files.writeString(members, expected);
+        }
+
+        assertThat(members).as("update it with -Draft.manifests=write").hasContent(expected);
     }
 
     private static PodSpec pod() throws IOException {

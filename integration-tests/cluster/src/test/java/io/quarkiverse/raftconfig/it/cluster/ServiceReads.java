@@ -23,9 +23,13 @@ final class ServiceReads implements AutoCloseable {
     private final Process client;
     private final Map<String, Integer> answers = new ConcurrentHashMap<>();
 
-    /** Returns after the first answer. */
     ServiceReads(Kubernetes kubernetes, String address) {
-        client = kubernetes.startJava(Client.class, address);
+        this(kubernetes, address, PATH);
+    }
+
+    /** Asks for any line of text. Returns after the first answer. */
+    ServiceReads(Kubernetes kubernetes, String address, String path) {
+        client = kubernetes.startJava(Client.class, address + path);
         Thread reader = new Thread(this::read, "answers");
         reader.setDaemon(true);
         reader.start();
@@ -69,7 +73,7 @@ final class ServiceReads implements AutoCloseable {
         private Client() {
         }
 
-        /** @param arguments the address of the Service */
+        /** @param arguments the address of the Service, with the path */
         public static void main(String[] arguments) {
             var unused = Executors.newSingleThreadScheduledExecutor().scheduleAtFixedRate(
                     () -> System.out.println(banner(arguments[0])), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
@@ -77,7 +81,7 @@ final class ServiceReads implements AutoCloseable {
 
         private static String banner(String address) {
             try {
-                HttpURLConnection connection = (HttpURLConnection) URI.create("http://" + address + PATH).toURL()
+                HttpURLConnection connection = (HttpURLConnection) URI.create("http://" + address).toURL()
                         .openConnection();
                 connection.setConnectTimeout(TIMEOUT_MILLIS);
                 connection.setReadTimeout(TIMEOUT_MILLIS);

@@ -40,7 +40,7 @@ final class Installation implements AutoCloseable {
             "ALICE_PASSWORD", "of alice",
             "SAM_PASSWORD", "of sam");
 
-    private final List<Integer> ports = Ports.free(8);
+    private final List<Integer> ports = Ports.free(9);
     private final String keycloak = "http://127.0.0.1:" + ports.get(0);
     private final String shop = "https://localhost:" + ports.get(1);
     private final List<Process> processes = new ArrayList<>();
@@ -79,7 +79,9 @@ final class Installation implements AutoCloseable {
         Path home = Path.of(System.getProperty("keycloak.home"));
         Path realm = home.resolve("data/import/realm.json");
         Files.createDirectories(realm.getParent());
-        Files.writeString(realm, here(KeycloakPage.realm()).replaceFirst("\\{", "{ \"accessTokenLifespan\": 10,"));
+        Files.writeString(realm, here(KeycloakPage.realm())
+                .replace("\"redirectUris\": [", "\"redirectUris\": [\"http://127.0.0.1:" + ports.get(8) + "/*\", ")
+                .replaceFirst("\\{", "{ \"accessTokenLifespan\": 10,"));
         start("keycloak", Path.of("/bin/sh").toString(), home.resolve("bin/kc.sh").toString(), "start-dev", "--import-realm",
                 "--db=dev-mem", "--http-host=127.0.0.1", "--http-port=" + ports.get(0));
         URI uri = URI.create(keycloak + "/realms/shop/.well-known/openid-configuration");
@@ -108,6 +110,16 @@ final class Installation implements AutoCloseable {
         builder.environment().putAll(SECRETS);
         builder.environment().put("JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1");
         processes.add(Orphans.watch(builder.start()));
+    }
+
+    /** The module {@code store} with this Keycloak, as {@code docs/store.md} has it. It is not started yet. */
+    Replica store(Path directory) {
+        Replica store = new Replica("store", ports.get(8), directory, Path.of(System.getProperty("keycloak.store")),
+                Cluster.SMALL_JVM,
+                SECRETS);
+        store.set("quarkus.raft-config.followers.port", "");
+        store.writeFile("config/application.properties", here(KeycloakPage.block("store.md", "OpenID Connect", "properties")));
+        return store;
     }
 
     /** Runs commands of the page, and returns what they print. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
 
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Browser;
@@ -27,6 +28,7 @@ import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 
+import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** A reader has done what {@code docs/keycloak.md} says. */
@@ -180,6 +182,31 @@ class KeycloakIT {
                 .contains("from 127.0.0.2: GET /raft-config/v1/members").doesNotContain("203.0.113.7");
     }
 
+    @Test
+    void theReadyMadeStoreGetsItsProviderAtRunTime(@TempDir Path directory) throws IOException {
+        try (Replica store = installation.store(directory)) {
+            // given a store without passwords
+            store.start();
+            store.awaitReady(Cluster.START_TIMEOUT);
+
+            // when a script writes a value, and a user changes it in the console, then it has her name
+            installation
+                    .run(KeycloakPage.block("Scripts", "shell").replace("https://shop.example.com", store.uri().toString()));
+            logIn(store.uri().toString(), "alice");
+            change(DISCOUNT, "15");
+            sees("Changed by alice");
+
+            // when it also gets a password, then programs can use that, and browsers still go to Keycloak
+            store.stop();
+            store.set("QUARKUS_SECURITY_USERS_EMBEDDED_USERS_ADMIN", "of-admin");
+            store.start();
+            store.awaitReady(Cluster.START_TIMEOUT);
+            assertThat(installation.run("curl -sSf -u admin:of-admin " + store.uri() + PROPERTIES + DISCOUNT))
+                    .contains("alice");
+            assertThat(store.get("/raft-config/").header("Location")).startsWith(installation.keycloak());
+        }
+    }
+
     private static String auditLog() throws IOException {
         StringBuilder log = new StringBuilder();
         for (Replica replica : installation.cluster().replicas()) {
@@ -189,7 +216,11 @@ class KeycloakIT {
     }
 
     private void logIn(String user) {
-        page.navigate(address("/raft-config/"));
+        logIn(installation.shop(), user);
+    }
+
+    private void logIn(String application, String user) {
+        page.navigate(application + "/raft-config/");
         page.getByLabel("Username or email").fill(user);
         page.getByLabel("Password", new Page.GetByLabelOptions().setExact(true)).fill("of " + user);
         screenshot("login-" + user);

@@ -22,8 +22,13 @@ final class KeycloakPage {
 
     /** The first block of a language below a heading. */
     static String block(String heading, String language) {
-        String page = read(DOCS.resolve("keycloak.md"));
-        Matcher block = Pattern.compile("\n## [\\d. ]*" + Pattern.quote(heading) + "\n.*?```" + language + "\n(.*?)```",
+        return block("keycloak.md", heading, language);
+    }
+
+    /** The same in another page. */
+    static String block(String file, String heading, String language) {
+        String page = read(DOCS.resolve(file));
+        Matcher block = Pattern.compile("\n##+ [\\d. ]*" + Pattern.quote(heading) + "\n.*?```" + language + "\n(.*?)```",
                 Pattern.DOTALL).matcher(page);
         assertThat(block.find()).as("a block of %s below %s", language, heading).isTrue();
         return block.group(1);

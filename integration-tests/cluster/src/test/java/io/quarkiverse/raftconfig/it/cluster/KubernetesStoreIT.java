@@ -1,0 +1,167 @@
+package io.quarkiverse.raftconfig.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** {@code k8s/store} and services with generated manifests on a real Kubernetes, by the commands of {@code docs/store.md}. */
+@EnabledIfSystemProperty(named = "kubernetes.directory", matches = ".+", disabledReason = "starts a Kubernetes: run it with -Pkubernetes")
+class KubernetesStoreIT {
+    private static final Path SERVICES = StorePage.ROOT.resolve("integration-tests/payments/target");
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final List<String> CHANGES = StorePage.blocks("Change a value");
+
+    private static Kubernetes kubernetes;
+    /** What the reader of the page needs of the repository. */
+    private static Path clone;
+
+    @BeforeAll
+    static void deployTheStore() throws IOException {
+        kubernetes = Kubernetes.start(Path.of(ThreeReplicas.required("kubernetes.directory")).toAbsolutePath());
+        kubernetes.images("raft-config", StorePage.ROOT.resolve("store/target/quarkus-app"));
+        clone = kubernetes.directory().resolve("clone");
+        Cluster.delete(clone);
+        Files.createDirectories(clone.resolve("k8s"));
+        Files.createSymbolicLink(clone.resolve("store"), StorePage.ROOT.resolve("store"));
+        kubernetes.run("cp", "-r", Manifests.DIRECTORY.resolve("store").toString(), clone.resolve("k8s").toString());
+        edit("registry.example.com/raft-config", "docker.io/library/raft-config");
+        shell(StorePage.blocks("Deploy the store").get(1));
+    }
+
+    @AfterAll
+    static void stop() {
+        if (kubernetes != null) {
+            kubernetes.close();
+        }
+    }
+
+    @Test
+    void noRequestFailsWhileValuesTheStoreAndAServiceChange() throws IOException {
+        // given two services with a client of the same name, under requests
+        deploy("deployment", "orders");
+        deploy("deployment", "billing");
+        try (ServiceReads billing = reads("billing")) {
+            try (ServiceReads orders = reads("orders")) {
+                // when the address of one is tried, then it is stored
+                assertThat(asAdmin(CHANGES.get(2).replace("https://bank.example.com", "http://localhost:8080/banks/new")))
+                        .contains("\"revision\"", "HTTP requests");
+
+                // when it gets a schedule that it can't use, then it rejects that
+                awaitChecks();
+                assertThat(asAdmin(CHANGES.get(3))).contains("\"status\":422", "sync.every");
+
+                // when the store is updated, then the service has noticed nothing but its new address
+                edit("newTag: \"1\"", "newTag: \"2\"");
+                shell(StorePage.blocks("Update the store").get(0));
+                assertThat(shell("kubectl -n config get pod raft-config-0 -o jsonpath={.spec.containers[0].image}"))
+                        .endsWith(":2");
+                System.out.println("orders: " + orders.answers());
+                assertThat(orders.answers()).containsOnlyKeys("old", "new");
+            }
+
+            // when it is scaled to 0 and back, then it starts with the stored address
+            shell("""
+                    kubectl -n shop scale deployment/orders --replicas=0
+                    kubectl -n shop wait --for=delete pod --selector=app.kubernetes.io/name=orders --timeout=2m
+                    kubectl -n shop scale deployment/orders --replicas=2
+                    kubectl -n shop rollout status deployment/orders""");
+            assertThat(bankOf("orders")).isEqualTo("new");
+
+            // and the other service has kept its own all the time
+            System.out.println("billing: " + billing.answers());
+            assertThat(billing.answers()).containsOnlyKeys("old");
+        }
+    }
+
+    @Test
+    void aFollowerThatIsAStatefulSetStartsAndCanBeEvicted() {
+        deploy("statefulset", "archive");
+        String uid = "kubectl -n shop get pod archive-0 -o jsonpath={.metadata.uid}";
+        String first = shell(uid);
+
+        kubernetes.evict("shop", "archive-0");
+
+        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(shell(uid)).isNotEqualTo(first));
+        assertThat(bankOf("archive")).isEqualTo("old");
+    }
+
+    @Test
+    void theNightlyBackupCanLogIn() {
+        shell("kubectl -n config create job backup --from=cronjob/raft-config-backup");
+
+        assertThat(shell("kubectl -n config wait --for=condition=complete job/backup --timeout=2m")).contains("condition met");
+    }
+
+    @Test
+    void anotherNamespaceGetsTheSameToken() {
+        String secrets = "kubectl get secrets -o jsonpath={.items[*].data} -n ";
+        String ofStore = shell(secrets + "config");
+        String ofShop = shell(secrets + "shop");
+
+        shell("k8s/store/secrets shop warehouse");
+
+        assertThat(shell(secrets + "config")).isEqualTo(ofStore);
+        assertThat(shell(secrets + "warehouse")).contains("token").isEqualTo(ofShop);
+    }
+
+    private static void deploy(String kind, String name) {
+        Path target = SERVICES.resolve(name);
+        kubernetes.images(name, target.resolve("quarkus-app"));
+        shell(StorePage.blocks("Let a service follow").get(1).replace("target", "'" + target + "'"));
+        shell("kubectl -n shop rollout status " + kind + "/" + name);
+        assertThat(shell("kubectl -n shop get pods --selector=raft-config.quarkiverse.io/follower=true")).contains(name);
+        assertThat(bankOf(name)).isEqualTo("old");
+    }
+
+    /** On a busy machine, a new pod needs more than the second that a check may take, and is then not asked for a while. */
+    private static void awaitChecks() {
+        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).during(Duration.ofSeconds(5))
+                .until(() -> asAdmin("put '%25orders.sync.every?dryRun=true' never").contains("violations"));
+    }
+
+    private static ServiceReads reads(String service) {
+        return new ServiceReads(kubernetes, address(service), "/payments");
+    }
+
+    /** Waits until the Service has a pod. */
+    private static String bankOf(String service) {
+        return shell("curl -sf --max-time 30 --retry 200 --retry-delay 1 --retry-connrefused http://" + address(service)
+                + "/payments");
+    }
+
+    private static String address(String service) {
+        return shell("kubectl -n shop get service " + service + " -o jsonpath={.spec.clusterIP}");
+    }
+
+    /** With the forwarded port and the password of the page. */
+    private static String asAdmin(String command) {
+        String response = shell("""
+                %s > /dev/null 2>&1 &
+                trap "kill $!" EXIT
+                curl -s -o /dev/null --retry 60 --retry-delay 1 --retry-connrefused http://127.0.0.1:8090/q/health/ready
+                %s%s""".formatted(CHANGES.get(0).strip(), CHANGES.get(1), command));
+        System.out.println(response);
+        return response;
+    }
+
+    private static void edit(String text, String replacement) throws IOException {
+        Path kustomization = clone.resolve("k8s/store/kustomization.yaml");
+        Files.writeString(kustomization, Files.readString(kustomization).replace(text, replacement));
+    }
+
+    private static String shell(String commands) {
+        return kubernetes.run("env", "-C", clone.toString(), "timeout", String.valueOf(PATIENCE.toSeconds()), "sh", "-ec",
+                commands);
+    }
+}

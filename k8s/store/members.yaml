@@ -1,0 +1,342 @@
+# Generated from the manifests in k8s/, whose comments explain it. Don't edit it: add a patch to kustomization.yaml.
+apiVersion: v1
+kind: Service
+metadata:
+  name: raft-config-peers
+  labels:
+    app.kubernetes.io/name: raft-config
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: raft-config
+  ports:
+    - name: peer
+      port: 7420
+      targetPort: peer
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: raft-config
+  labels:
+    app.kubernetes.io/name: raft-config
+spec:
+  selector:
+    app.kubernetes.io/name: raft-config
+  ports:
+    - name: http
+      port: 80
+      targetPort: http
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: raft-config
+  labels:
+    app.kubernetes.io/name: raft-config
+spec:
+  serviceName: raft-config-peers
+  replicas: 3
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: raft-config
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: raft-config
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 330
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1001
+        runAsGroup: 0
+        fsGroup: 1001
+        fsGroupChangePolicy: Always
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: raft-config
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: raft-config
+      containers:
+        - name: raft-config
+          image: raft-config
+          ports:
+            - name: http
+              containerPort: 8080
+            - name: peer
+              containerPort: 7420
+          env:
+            - name: QUARKUS_RAFT_CONFIG_NODE_ID
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: QUARKUS_RAFT_CONFIG_DISCOVERY_SERVICE
+              value: raft-config-peers
+            - name: QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS
+              value: "3"
+            - name: QUARKUS_RAFT_CONFIG_MEMBERS
+              value: ""
+            - name: QUARKUS_RAFT_CONFIG_JOIN
+              value: ""
+            - name: QUARKUS_RAFT_CONFIG_REMOVE_GONE_AFTER
+              value: 30m
+            - name: QUARKUS_RAFT_CONFIG_REPLACE_LOST_AFTER
+              value: 5m
+            - name: QUARKUS_RAFT_CONFIG_SHUTDOWN_MAJORITY_TIMEOUT
+              value: 5m
+            - name: QUARKUS_RAFT_CONFIG_PEER_PORT
+              value: "7420"
+            - name: QUARKUS_RAFT_CONFIG_PEER_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: raft-config-peers
+                  key: secret
+            - name: QUARKUS_RAFT_CONFIG_PEER_PREVIOUS_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: raft-config-peers
+                  key: previous-secret
+                  optional: true
+            - name: QUARKUS_RAFT_CONFIG_DATA_DIR
+              value: /var/lib/raft-config/node
+            - name: QUARKUS_RAFT_CONFIG_HEALTH_READINESS
+              value: once
+            - name: QUARKUS_RAFT_CONFIG_STARTUP_TIMEOUT
+              value: 10m
+            - name: JAVA_MAX_MEM_RATIO
+              value: "50"
+            - name: JAVA_TOOL_OPTIONS
+              value: -XX:MetaspaceSize=128m
+          lifecycle:
+            preStop:
+              exec:
+                command: ["sleep", "5"]
+          startupProbe:
+            httpGet:
+              path: /q/health/started
+              port: http
+            periodSeconds: 5
+            failureThreshold: 144
+          readinessProbe:
+            httpGet:
+              path: /q/health/ready
+              port: http
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 2
+          livenessProbe:
+            httpGet:
+              path: /q/health/live
+              port: http
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 3
+          resources:
+            requests:
+              cpu: 100m
+              memory: 256Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: ["ALL"]
+          volumeMounts:
+            - name: data
+              mountPath: /var/lib/raft-config
+            - name: tmp
+              mountPath: /tmp
+      volumes:
+        - name: tmp
+          emptyDir:
+            sizeLimit: 64Mi
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: ["ReadWriteOnce"]
+        resources:
+          requests:
+            storage: 1Gi
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: raft-config
+  labels:
+    app.kubernetes.io/name: raft-config
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: raft-config
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: raft-config
+  labels:
+    app.kubernetes.io/name: raft-config
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: raft-config
+  policyTypes:
+    - Ingress
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: raft-config
+      ports:
+        - protocol: TCP
+          port: peer
+    - ports:
+        - protocol: TCP
+          port: http
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: raft-config-backup
+  labels:
+    app.kubernetes.io/name: raft-config-backup
+spec:
+  schedule: "0 3 * * *"
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 3
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/name: raft-config-backup
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          enableServiceLinks: false
+          securityContext:
+            runAsNonRoot: true
+            runAsUser: 1001
+            runAsGroup: 0
+            fsGroup: 1001
+            seccompProfile:
+              type: RuntimeDefault
+          containers:
+            - name: backup
+              image: curlimages/curl:8.15.0
+              env:
+                - name: BACKUP_URL
+                  value: http://raft-config/raft-config/v1/backup
+                - name: BACKUP_DIRECTORY
+                  value: /backups
+                - name: BACKUP_USER
+                  valueFrom:
+                    secretKeyRef:
+                      name: raft-config-backup
+                      key: user
+                      optional: true
+                - name: BACKUP_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      name: raft-config-backup
+                      key: password
+                      optional: true
+                - name: BACKUP_TOKEN
+                  valueFrom:
+                    secretKeyRef:
+                      name: raft-config-backup
+                      key: token
+                      optional: true
+                - name: BACKUP_TOKEN_URL
+                  valueFrom:
+                    secretKeyRef:
+                      name: raft-config-backup
+                      key: token-url
+                      optional: true
+              command:
+                - sh
+                - -ec
+                - |
+                  umask 077
+                  fail() { echo "No backup was stored. $BACKUP_URL returned $1" >&2; exit 1; }
+                  is_backup() { [ "$(head -c 8 "$1" | tr -d '\0')" = RAFTCFBK ]; }
+
+                  if [ -n "$BACKUP_TOKEN_URL" ]; then
+                    answer=$(curl -sSf -u "$BACKUP_USER:$BACKUP_PASSWORD" -d grant_type=client_credentials "$BACKUP_TOKEN_URL")
+                    BACKUP_TOKEN=$(echo "$answer" | sed -n 's/.*"access_token" *: *"\([^"]*\)".*/\1/p')
+                  fi
+                  if [ -n "$BACKUP_TOKEN" ]; then
+                    set -- --oauth2-bearer "$BACKUP_TOKEN"
+                  elif [ -n "$BACKUP_USER" ]; then
+                    set -- -u "$BACKUP_USER:$BACKUP_PASSWORD"
+                  fi
+
+                  file="$BACKUP_DIRECTORY/raft-config-$(date -u +%Y%m%d-%H%M%S).backup"
+                  trap 'rm -f "$file.part"' EXIT
+                  response=$(curl -sSf "$@" -o "$file.part" "$BACKUP_URL" \
+                    -w '%{http_code} %header{content-length}%header{transfer-encoding}')
+                  case "$response" in
+                    "200 ") fail "a body without a length, which may be incomplete" ;;
+                    "200 "*) is_backup "$file.part" || fail "something else" ;;
+                    *) fail "status ${response%% *}. Check the secret raft-config-backup" ;;
+                  esac
+                  mv "$file.part" "$file"
+
+                  kept=0
+                  for old in $(ls -r "$BACKUP_DIRECTORY"/raft-config-*.backup); do
+                    if [ $kept -eq 14 ]; then rm -f "$old"; elif is_backup "$old"; then kept=$((kept + 1)); fi
+                  done
+              resources:
+                requests:
+                  cpu: 10m
+                  memory: 32Mi
+                limits:
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                readOnlyRootFilesystem: true
+                capabilities:
+                  drop: ["ALL"]
+              volumeMounts:
+                - name: backups
+                  mountPath: /backups
+          volumes:
+            - name: backups
+              persistentVolumeClaim:
+                claimName: raft-config-backups
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: raft-config-backups
+  labels:
+    app.kubernetes.io/name: raft-config-backup
+spec:
+  accessModes: ["ReadWriteOnce"]
+  resources:
+    requests:
+      storage: 1Gi
