@@ -14,6 +14,7 @@
     <modules>
         <module>combinations</module>
         <module>app</module>
+        <module>orders</module>
         <module>secured</module>
         <module>starts</module>
         <module>live</module>
@@ -36,13 +37,6 @@
             <modules>
                 <module>ledger</module>
                 <module>payments</module>
-            </modules>
-        </profile>
-        <profile>
-            <!-- A second application, for DeploymentIT: see the profile of the same name in the parent POM. -->
-            <id>followers</id>
-            <modules>
-                <module>orders</module>
             </modules>
         </profile>
         <profile>

@@ -128,6 +128,19 @@
 
                 <dependency>
                     <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-it-orders</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
                     <artifactId>quarkus-raft-config-store</artifactId>
                     <version>${project.version}</version>
                     <type>pom</type>
@@ -390,22 +403,6 @@
         <profile>
             <!-- The shop, and another application that follows it: see the profile of the same name in the parent POM. -->
             <id>followers</id>
-            <dependencies>
-                <!-- Only for the order of the reactor. -->
-                <dependency>
-                    <groupId>io.quarkiverse.raftconfig</groupId>
-                    <artifactId>quarkus-raft-config-it-orders</artifactId>
-                    <version>${project.version}</version>
-                    <type>pom</type>
-                    <scope>provided</scope>
-                    <exclusions>
-                        <exclusion>
-                            <groupId>*</groupId>
-                            <artifactId>*</artifactId>
-                        </exclusion>
-                    </exclusions>
-                </dependency>
-            </dependencies>
             <build>
                 <plugins>
                     <plugin>

@@ -9,7 +9,7 @@
     </parent>
     <artifactId>quarkus-raft-config-it-orders</artifactId>
     <name>Quarkus Raft Config - Integration Tests - Orders</name>
-    <description>A second small application, which follows the shop. Only the profile "followers" builds it</description>
+    <description>A second small application, which follows the shop in the demo and in DeploymentIT</description>
 
     <dependencies>
         <!-- It needs no HTTP API of its own. -->

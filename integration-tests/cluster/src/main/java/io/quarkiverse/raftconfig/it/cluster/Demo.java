@@ -12,30 +12,38 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** A guided tour: three replicas of a shop agree on its terms, lose their leader, and continue. Started by {@code ./demo}. */
+/**
+ * A guided tour: a shop and a service that follows it get a good value, reject two bad ones, and lose their leader. Started by
+ * {@code ./demo}.
+ */
 public final class Demo {
     private static final int FIRST_PORT = 8091;
     private static final int REPLICAS = 3;
     private static final String DISCOUNT = "shop.discount-percent";
-    private static final String PAYMENTS = "shop.payment.address";
+    private static final String PAYMENTS = "%orders.bank.url";
+    private static final String TIMEOUT = "%orders.bank.timeout";
+    private static final String SETTING = "quarkus.raft-config.";
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** Five JVMs start at once. They need not verify classes that were just built. */
+    private static final List<String> JVM = Stream.concat(Cluster.SMALL_JVM.stream(),
+            Stream.of("-Xms96m", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote")).toList();
 
     private final PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     private final boolean colours = Boolean.getBoolean("demo.colours");
     private final Cluster cluster;
+    private final List<Replica> orders;
 
-    private Demo(Cluster cluster) {
+    private Demo(Cluster cluster, List<Replica> orders) {
         this.cluster = cluster;
+        this.orders = orders;
     }
 
     /** @param args {@code --exit}, {@code --port <first>} */
@@ -53,11 +61,35 @@ public final class Demo {
         }
         Path app = Path.of(System.getProperty("demo.app"));
         Path directory = Path.of(System.getProperty("demo.directory"));
-        try (Cluster cluster = Cluster.of(app, directory, Cluster.SMALL_JVM, httpPorts(port), Ports.free(REPLICAS), Map.of())) {
-            new Demo(cluster).run(exit);
+        try (Cluster cluster = Cluster.of(app, directory, JVM, httpPorts(port), Ports.free(REPLICAS), Map.of())) {
+            List<Replica> orders = orders(cluster, Path.of(System.getProperty("demo.orders")), directory);
+            try {
+                new Demo(cluster, orders).run(exit);
+            } finally {
+                orders.forEach(Replica::close);
+            }
         } catch (RuntimeException e) {
             fail(e.getMessage());
         }
+    }
+
+    /** Two instances of a service that follows. */
+    private static List<Replica> orders(Cluster cluster, Path app, Path directory) {
+        List<String> addresses = new ArrayList<>();
+        for (Replica member : cluster.replicas()) {
+            String port = Ports.free(1).get(0).toString();
+            member.set(SETTING + "followers.host", "127.0.0.1");
+            member.set(SETTING + "followers.port", port);
+            addresses.add("127.0.0.1:" + port);
+        }
+        Map<String, String> settings = Map.of(SETTING + "application", "orders",
+                SETTING + "follow", String.join(",", addresses),
+                SETTING + "peer.secret", cluster.replicas().get(0).setting(SETTING + "peer.secret"),
+                SETTING + "startup.timeout", Cluster.START_TIMEOUT.toSeconds() + "s");
+        List<Replica> instances = Stream.of("orders-1", "orders-2")
+                .map(id -> new Replica(id, Ports.free(1).get(0), directory.resolve(id), app, JVM, settings)).toList();
+        instances.forEach(it -> it.unset(SETTING + "data-dir"));
+        return instances;
     }
 
     private static int firstPort(String text) {
@@ -95,117 +127,111 @@ public final class Demo {
         out.println(bold("  Three replicas of a shop agree on its configuration. There is no config server."));
         found();
         change();
-        movePayments();
+        rejectATypo();
+        tryAWrongAddress();
         Replica killed = killTheLeader();
-        comeBack(killed);
-        health();
         if (exit) {
-            cluster.replicas().forEach(Replica::stop);
+            orders.forEach(Replica::close);
+            cluster.close();
             print("");
             print("All replicas stopped.");
         } else {
+            killed.start();
+            killed.awaitReady(Cluster.START_TIMEOUT);
+            print("%s has started again, and has caught up: two cups cost %s", killed.id(), quote(killed));
             play();
             untilInterrupted();
         }
     }
 
     private void found() {
-        title("1  Three replicas start, and found a cluster");
-        var started = new TreeMap<String, Long>();
-        for (Replica replica : cluster.replicas()) {
-            started.put(replica.id(), System.nanoTime());
-            replica.start();
-        }
-        for (Replica replica : cluster.replicas()) {
-            replica.awaitReady(Cluster.START_TIMEOUT);
-        }
+        title("1  Three replicas of the shop found a cluster, and the service orders follows it");
+        long start = System.nanoTime();
+        cluster.replicas().forEach(Replica::start);
+        orders.forEach(Replica::start);
+        cluster.replicas().forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
         Replica leader = cluster.awaitLeader(Cluster.START_TIMEOUT);
-        for (Replica replica : cluster.replicas()) {
-            print("%s   %s   %-8s  pid %d", replica.id(), replica.uri(), replica == leader ? "leader" : "follower",
-                    replica.handle().pid());
+        cluster.replicas().forEach(it -> introduce(it, it == leader ? "leader" : "member"));
+        for (Replica instance : orders) {
+            instance.awaitReady(Cluster.START_TIMEOUT);
+            introduce(instance, "no disk");
         }
-        long first = started.values().stream().min(Long::compare).orElseThrow();
-        print("ready after %.1f s, JVM starts included", (System.nanoTime() - first) / 1e9);
-        print("they talk to each other over TLS, with a secret made for this demo");
+        print("ready after %.1f s, JVM starts included", (System.nanoTime() - start) / 1e9);
+    }
+
+    private void introduce(Replica process, String role) {
+        print("%-8s  %-22s  %-7s  pid %d", process.id(), process.uri(), role, process.handle().pid());
     }
 
     private void change() {
-        Replica writer = cluster.allBut(cluster.awaitLeader(Cluster.START_TIMEOUT)).get(0);
-        title("2  A change, written through " + writer.id() + ", a follower, is read by every replica");
-        print("two cups cost %s at %s", quote(writer), writer.id());
-        Arrival arrival = write(writer, 20);
-        print("PUT %s = 20   acknowledged after %s", DISCOUNT, millis(arrival.acknowledged()));
-        arrival.readBy().forEach((id, after) -> print("%s   reads 20 by @ConfigProperty after %s", id, millis(after)));
-        for (Replica replica : cluster.replicas()) {
-            print("two cups cost %s at %s", quote(replica), replica.id());
-        }
-
-        var acknowledged = new ArrayList<Duration>();
-        var everywhere = new ArrayList<Duration>();
-        for (int i = 0; i < 50; i++) {
-            Arrival next = write(writer, 10 + i % 2);
-            acknowledged.add(next.acknowledged());
-            everywhere.add(next.readBy().values().stream().max(Duration::compareTo).orElseThrow());
-        }
-        print("50 more changes, now that the JVMs are warm: acknowledged after %s, read everywhere after %s (medians)",
-                millis(new Percentiles(acknowledged).at(50)), millis(new Percentiles(everywhere).at(50)));
+        title("2  A change reaches all of them, without a restart");
+        print("two cups cost %s", quote(cluster.replicas().get(0)));
+        print("PUT %s = 20", DISCOUNT);
+        put(DISCOUNT, "", "20", 201);
+        showPrices(20);
     }
 
-    private void movePayments() {
-        title("3  The shop moves to another payment service, while orders go on");
-        Replica writer = cluster.replicas().get(0);
-        try (DemoOrders orders = new DemoOrders(cluster.replicas())) {
-            put(writer, PAYMENTS, orders.addressOf("old"));
-            orders.begin("old");
-            orders.awaitOrdersAt("old");
-            print("PUT %s = %s   a plain field of a @ConfigScoped bean", PAYMENTS, orders.addressOf("new"));
-            put(writer, PAYMENTS, orders.addressOf("new"));
-            orders.awaitOrdersAt("new");
-            print("%d orders were paid at the old service, then %d at the new one; %d failed", orders.paidAt("old"),
-                    orders.paidAt("new"), orders.failed());
-        }
+    private void rejectATypo() {
+        title("3  A typo is rejected by the application that would use it");
+        // On a busy machine, the first check of a new JVM may be too late to count.
+        Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO)
+                .until(() -> !send(TIMEOUT, "?dryRun=true", "5 secnods").isSuccess());
+        print("PUT %s = 5 secnods", TIMEOUT);
+        showReasons(put(TIMEOUT, "", "5 secnods", 422));
     }
 
-    private static void put(Replica writer, String name, String value) {
-        Reply reply = writer.put(name, value);
-        if (!reply.isSuccess()) {
-            throw new IllegalStateException("the write was answered with " + reply.status() + ": " + reply.body());
+    private void tryAWrongAddress() {
+        title("4  A wrong address is tried on one instance, and taken back");
+        try (DemoOrders customers = new DemoOrders(orders)) {
+            put(PAYMENTS, "", customers.address(), 201);
+            customers.begin();
+            print("PUT %s = %s   with trial=20s, while customers pay", PAYMENTS, customers.wrongAddress());
+            long start = System.nanoTime();
+            showReasons(put(PAYMENTS, "?trial=20s", customers.wrongAddress(), 422));
+            customers.awaitPayments();
+            orders.forEach(it -> print("%-8s  %d payments failed", it.id(), customers.failedAt(it)));
+            print("after %.1f s both use the old address; the wrong one was never stored", (System.nanoTime() - start) / 1e9);
         }
     }
 
     private Replica killTheLeader() {
         Replica leader = cluster.awaitLeader(Cluster.START_TIMEOUT);
-        title("4  kill -9 " + leader.handle().pid() + ", the leader " + leader.id());
+        title("5  kill -9 " + leader.handle().pid() + ", the leader " + leader.id());
         Cluster.Takeover takeover = cluster.killAndWrite(leader, DISCOUNT, "25");
-        print("the next write is acknowledged by %s %s after the kill", takeover.through().id(), millis(takeover.firstAck()));
-        Replica next = cluster.awaitLeader(Cluster.START_TIMEOUT);
-        print("%s leads in term %d", next.id(), next.status().json().path("term").asLong());
-        for (Replica replica : cluster.alive()) {
-            print("two cups cost %s at %s", quote(replica), replica.id());
-        }
+        print("PUT %s = 25   is acknowledged %s after the kill; %s leads now", DISCOUNT, millis(takeover.firstAck()),
+                cluster.awaitLeader(Cluster.START_TIMEOUT).id());
+        showPrices(25);
         return leader;
     }
 
-    private void comeBack(Replica killed) {
-        title("5  " + killed.id() + " comes back, and catches up");
-        long start = System.nanoTime();
-        killed.start();
-        killed.awaitReady(Cluster.START_TIMEOUT);
-        print("ready after %.1f s, JVM start included", (System.nanoTime() - start) / 1e9);
-        print("two cups cost %s at %s", quote(killed), killed.id());
+    private Reply put(String name, String query, String value, int expectedStatus) {
+        Reply reply = send(name, query, value);
+        if (reply.status() != expectedStatus) {
+            throw new IllegalStateException("the write was answered with " + reply.status() + ": " + reply.body());
+        }
+        return reply;
     }
 
-    private void health() {
-        title("6  Health of each");
-        for (Replica replica : cluster.replicas()) {
-            JsonNode health = replica.get("/q/health/ready").json();
-            JsonNode data = health.path("checks").findParents("name").stream()
-                    .filter(check -> check.path("name").asText().equals("raft-config"))
-                    .findFirst().map(check -> check.path("data")).orElseThrow();
-            print("%s   %s   %-8s  term %s   revision %s   commit index %s   voters reached %s of %s", replica.id(),
-                    health.path("status").asText(), data.path("role").asText().toLowerCase(Locale.ROOT),
-                    data.path("term").asText(), data.path("revision").asText(), data.path("commitIndex").asText(),
-                    data.path("reachableVoters").asText(), data.path("voters").asText());
+    private Reply send(String name, String query, String value) {
+        return cluster.replicas().get(0).ask(PATIENCE, "PUT", "/raft-config/v1/properties/" + name.replace("%", "%25") + query,
+                value);
+    }
+
+    private void showReasons(Reply rejection) {
+        rejection.json().path("violations").forEach(it -> print("%d   %s", rejection.status(), it.path("message").asText()));
+    }
+
+    private void showPrices(int percent) {
+        for (Replica process : cluster.alive()) {
+            Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO)
+                    .until(() -> process.get("/shop/config").json().path("discountPercent").asInt() == percent);
+            print("%-8s  two cups cost %s", process.id(), quote(process));
+        }
+        String offer = percent + " % off";
+        for (Replica instance : orders) {
+            Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO)
+                    .until(() -> instance.get("/orders").body().endsWith(offer));
+            print("%-8s  offers %s", instance.id(), offer);
         }
     }
 
@@ -217,7 +243,7 @@ public final class Demo {
         print("See and change the configuration in a browser: %s/raft-config/", a);
         print("curl -X PUT -H 'Content-Type: text/plain' -d 30 %s/raft-config/v1/properties/%s", a, DISCOUNT);
         print("curl '%s/shop/quote?item=teapot&quantity=2'", b);
-        print("curl %s/shop/config", c);
+        print("curl %s/orders", orders.get(0).uri());
         print("curl -i %s/raft-config/v1/properties/%s", b, DISCOUNT);
         print("curl -X DELETE %s/raft-config/v1/properties/%s", c, DISCOUNT);
         print("curl %s/raft-config/v1/status", a);
@@ -242,33 +268,6 @@ public final class Demo {
     private static String quote(Replica replica) {
         JsonNode quote = replica.get("/shop/quote?item=espresso-cup&quantity=2").json();
         return String.format(Locale.ROOT, "%.2f %s", quote.path("total").asDouble(), quote.path("currency").asText());
-    }
-
-    /** Writes a discount, and sees when each replica reads it. */
-    private Arrival write(Replica writer, int percent) {
-        ExecutorService watchers = Executors.newFixedThreadPool(REPLICAS);
-        try {
-            long start = System.nanoTime();
-            var readBy = new TreeMap<String, CompletableFuture<Duration>>();
-            for (Replica replica : cluster.replicas()) {
-                readBy.put(replica.id(), CompletableFuture.supplyAsync(() -> {
-                    while (replica.get("/shop/config").json().path("discountPercent").asInt() != percent) {
-                        Thread.onSpinWait();
-                    }
-                    return Duration.ofNanos(System.nanoTime() - start);
-                }, watchers).orTimeout(10, TimeUnit.SECONDS));
-            }
-            put(writer, DISCOUNT, Integer.toString(percent));
-            Duration acknowledged = Duration.ofNanos(System.nanoTime() - start);
-            var arrivals = new TreeMap<String, Duration>();
-            readBy.forEach((id, arrival) -> arrivals.put(id, arrival.join()));
-            return new Arrival(acknowledged, arrivals);
-        } finally {
-            watchers.shutdownNow();
-        }
-    }
-
-    private record Arrival(Duration acknowledged, Map<String, Duration> readBy) {
     }
 
     private void title(String text) {

@@ -4,87 +4,80 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 import org.awaitility.Awaitility;
 
 import com.sun.net.httpserver.HttpServer;
 
-/** For the {@link Demo}: payment services that put their names on receipts, and customers who pay at each replica in turn. */
+/** For the {@link Demo}: a payment service, and customers who pay at each replica in turn. */
 final class DemoOrders implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final int ORDERS_IN_A_ROW = 20;
+    private static final long INTERVAL_MILLIS = 20;
 
     private final List<Replica> replicas;
-    private final HttpServer services;
-    private final ExecutorService customers = Executors.newSingleThreadExecutor();
-    /** By the name of the service; failed orders have an empty one. */
-    private final Map<String, Integer> receipts = new ConcurrentHashMap<>();
-    private volatile boolean isClosed;
+    private final HttpServer service;
+    private final ScheduledExecutorService customers = Executors.newSingleThreadScheduledExecutor();
+    private final Map<Replica, Integer> failures = new ConcurrentHashMap<>();
 
     DemoOrders(List<Replica> replicas) {
         this.replicas = replicas;
         try {
-            services = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            service = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
-            throw new UncheckedIOException("the payment services can't start", e);
+            throw new UncheckedIOException("the payment service can't start", e);
         }
-        services.createContext("/", exchange -> {
+        service.createContext("/payments", exchange -> {
             try (exchange) {
-                byte[] name = exchange.getRequestURI().getPath().substring(1).getBytes(StandardCharsets.UTF_8);
-                exchange.sendResponseHeaders(200, name.length);
-                exchange.getResponseBody().write(name);
+                exchange.sendResponseHeaders(200, -1);
             }
         });
-        services.start();
+        service.start();
     }
 
-    String addressOf(String service) {
-        return "http://127.0.0.1:" + services.getAddress().getPort() + "/" + service;
+    String address() {
+        return "http://127.0.0.1:" + service.getAddress().getPort() + "/payments";
     }
 
-    /** Returns when all replicas pay at {@code service}. From then on, orders come until {@link #close}. */
-    void begin(String service) {
-        Awaitility.await().atMost(PATIENCE).until(() -> replicas.stream().allMatch(it -> pay(it).equals(service)));
-        customers.execute(() -> {
-            while (!isClosed) {
-                replicas.forEach(it -> receipts.merge(pay(it), 1, Integer::sum));
-            }
-        });
+    /** A valid URL, at which the service answers 404. */
+    String wrongAddress() {
+        return address().replace("/payments", "/v2/payments");
     }
 
-    private static String pay(Replica replica) {
+    /** Returns when all replicas can pay. From then on, orders come until {@link #close}. */
+    void begin() {
+        awaitPayments();
+        var unused = customers.scheduleWithFixedDelay(
+                () -> replicas.forEach(it -> failures.merge(it, pays(it) ? 0 : 1, Integer::sum)),
+                0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    void awaitPayments() {
+        Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> replicas.stream().allMatch(DemoOrders::pays));
+    }
+
+    private static boolean pays(Replica replica) {
         try {
-            Reply reply = replica.ask(PATIENCE, "POST", "/shop/payments", "a customer");
-            return reply.isSuccess() ? reply.body() : "";
+            return replica.ask(PATIENCE, "POST", "/orders/payments", "a customer").isSuccess();
         } catch (UncheckedIOException e) {
-            return "";
+            return false;
         }
     }
 
-    void awaitOrdersAt(String service) {
-        Awaitility.await().atMost(PATIENCE).until(() -> paidAt(service) >= ORDERS_IN_A_ROW);
-    }
-
-    int paidAt(String service) {
-        return receipts.getOrDefault(service, 0);
-    }
-
-    int failed() {
-        return paidAt("");
+    int failedAt(Replica replica) {
+        return failures.getOrDefault(replica, 0);
     }
 
     @Override
     public void close() {
-        isClosed = true;
         customers.shutdown();
-        Awaitility.await().atMost(PATIENCE).until(customers::isTerminated);
-        services.stop(0);
+        Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(customers::isTerminated);
+        service.stop(0);
     }
 }

@@ -23,40 +23,27 @@ class DemoIT {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
     @Test
-    void showsAChangeArriveEverywhereAndOutlivesItsLeader(@TempDir Path directory) throws Exception {
+    void showsAChangeRejectsTwoBadOnesAndOutlivesItsLeader(@TempDir Path directory) throws Exception {
         // when the demo is run to its end
         Run run = demo(directory, "--exit");
 
         // then its output describes every step
         assertThat(run.exit).as(run.transcript).isZero();
         assertThat(run.transcript).containsSubsequence(
-                "1  Three replicas start, and found a cluster",
-                "leader",
-                "2  A change, written through",
-                "PUT shop.discount-percent = 20   acknowledged after",
-                "a   reads 20 by @ConfigProperty after",
-                "b   reads 20 by @ConfigProperty after",
-                "c   reads 20 by @ConfigProperty after",
-                "two cups cost 24.90 EUR",
-                "3  The shop moves to another payment service",
-                "at the new one; 0 failed",
-                "4  kill -9",
-                "the next write is acknowledged by",
-                "leads in term",
-                "two cups cost 23.65 EUR",
-                "5  ",
-                "comes back, and catches up",
-                "two cups cost 23.65 EUR",
-                "6  Health of each",
-                "a   UP",
-                "b   UP",
-                "c   UP",
+                "1  Three replicas of the shop found a cluster", "leader", "orders-2", "no disk",
+                "2  A change", "two cups cost 24.90 EUR", "orders-2  offers 20 % off",
+                "3  A typo", "422", "must be a duration", "orders.Payments#timeout",
+                "4  A wrong address", "422", "HTTP requests", "never stored",
+                "5  kill -9", "leads now", "two cups cost 23.65 EUR", "orders-2  offers 25 % off",
                 "All replicas stopped.");
+
+        // and the wrong address has reached only one instance
+        assertThat(run.transcript).containsOnlyOnce(" 0 payments failed");
 
         // and no replica is left behind
         var pids = Pattern.compile("pid (\\d+)").matcher(run.transcript).results().map(match -> Long.valueOf(match.group(1)))
                 .toList();
-        assertThat(pids).hasSize(3).noneMatch(pid -> ProcessHandle.of(pid).isPresent());
+        assertThat(pids).hasSize(5).noneMatch(pid -> ProcessHandle.of(pid).isPresent());
     }
 
     @Test

@@ -16,7 +16,7 @@ public class OrdersResource {
     private final String title;
 
     @Inject
-    OrdersResource(@ConfigProperty(name = "shop.banner", defaultValue = "") Supplier<String> banner,
+    OrdersResource(@ConfigProperty(name = "shop.banner", defaultValue = "Welcome") Supplier<String> banner,
             @ConfigProperty(name = "shop.discount-percent", defaultValue = "0") Supplier<Integer> discountPercent,
             @ConfigProperty(name = "orders.title", defaultValue = "Orders") String title) {
         this.banner = banner;
