@@ -16,8 +16,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 final class FollowerDecorator extends Decorator<KubernetesListBuilder> {
     private static final String LABEL = "raft-config.quarkiverse.io/follower";
     private static final String SECRET = "raft-config-follow-token";
-    private static final List<String> CREDENTIALS = List.of("follow-token", "peer.secret", "peer.tls-configuration-name",
-            "peer.insecure");
+    private static final List<String> CREDENTIALS = List.of("follow-token", "peer.secret", "peer.tls-configuration-name");
 
     private final Workload workload;
 
@@ -45,7 +44,8 @@ final class FollowerDecorator extends Decorator<KubernetesListBuilder> {
         }
         pod.getMetadata().getLabels().putIfAbsent(LABEL, "true");
         PodSettings settings = workload.settings(pod.getSpec());
-        if (CREDENTIALS.stream().noneMatch(settings::has)) {
+        boolean mayBeInsecure = settings.has("peer.insecure") && !settings.value("peer.insecure").orElse("").equals("false");
+        if (!mayBeInsecure && CREDENTIALS.stream().noneMatch(settings::has)) {
             // Optional, because the token may come from a source that the build can't see. Without any, the start fails.
             settings.set(new EnvVarBuilder().withName(PodSettings.variable("follow-token")).withNewValueFrom()
                     .withNewSecretKeyRef("token", SECRET, true).endValueFrom().build());

@@ -53,12 +53,7 @@ record MemberPod(Workload workload, PodSpec pod, PodSpec wanted) {
         completeSettings(settings, workload.settings(wanted));
         completeContainer(settings, workload.container(wanted));
         completeSecurity(isOpenShift);
-        if (Objects.requireNonNullElse(pod.getTerminationGracePeriodSeconds(),
-                QUARKUS_GRACE_SECONDS) == QUARKUS_GRACE_SECONDS) {
-            pod.setTerminationGracePeriodSeconds(settings.value("shutdown.majority-timeout").filter(it -> !it.contains("$("))
-                    .map(it -> DurationConverter.parseDuration(it).toSeconds() + STOP_SECONDS)
-                    .orElse(wanted.getTerminationGracePeriodSeconds()));
-        }
+        completeGracePeriod(settings);
         if (pod.getTopologySpreadConstraints().isEmpty()) {
             pod.setTopologySpreadConstraints(wanted.getTopologySpreadConstraints());
         }
@@ -67,6 +62,20 @@ record MemberPod(Workload workload, PodSpec pod, PodSpec wanted) {
         if (pod.getServiceAccountName() == null) {
             // Otherwise the application uses the API of Kubernetes.
             fill(pod, wanted, PodSpec::getAutomountServiceAccountToken, PodSpec::setAutomountServiceAccountToken);
+        }
+    }
+
+    private void completeGracePeriod(PodSettings settings) {
+        long written = Objects.requireNonNullElse(pod.getTerminationGracePeriodSeconds(), QUARKUS_GRACE_SECONDS);
+        long needed = settings.value("shutdown.majority-timeout").filter(it -> !it.contains("$("))
+                .map(it -> DurationConverter.parseDuration(it).toSeconds() + STOP_SECONDS)
+                .orElse(wanted.getTerminationGracePeriodSeconds());
+        if (written == QUARKUS_GRACE_SECONDS) {
+            pod.setTerminationGracePeriodSeconds(needed);
+        } else if (written < needed) {
+            LOG.warnf("The StatefulSet has terminationGracePeriodSeconds: %d, but a member may delay its stop for %d seconds to "
+                    + "keep the majority. Kubernetes would kill it earlier. Raise the period, or lower %s", written, needed,
+                    key("shutdown.majority-timeout"));
         }
     }
 

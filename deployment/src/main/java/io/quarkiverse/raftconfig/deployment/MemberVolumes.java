@@ -23,13 +23,19 @@ record MemberVolumes(Workload workload, StatefulSetSpec set, StatefulSetSpec wan
     /** The pod must have its {@code data-dir}. */
     void complete() {
         Optional<String> directory = workload.settings(pod()).value("data-dir");
+        PersistentVolumeClaim claim = wanted.getVolumeClaimTemplates().get(0);
+        String usual = claim.getMetadata().getName();
+        if (!isVolume(usual) && !isClaim(usual) && mounts().stream().anyMatch(it -> it.getName().equals(usual))) {
+            // The application mounts the claim of the node at a path of its own.
+            set.getVolumeClaimTemplates().add(claim.edit().build());
+        }
         if (directory.filter(this::isOnClaim).isEmpty()) {
-            addClaim(wanted.getVolumeClaimTemplates().get(0));
+            addClaim(claim);
         }
         addTemporary(wanted.getTemplate().getSpec().getVolumes().get(0));
         if (directory.filter(it -> it.startsWith("/") && !isOnClaim(it)).isPresent()) {
             throw workload.cannotKeep(
-                    "the data directory " + directory.orElseThrow() + " is not on a volume of one pod that outlasts it",
+                    "the data directory " + directory.orElseThrow() + " is not on a persistent volume of its own",
                     "Mount one of the volumeClaimTemplates there, or remove your mount and "
                             + PodSettings.variable("data-dir"));
         }

@@ -26,8 +26,10 @@ record PodSettings(Container container, SmallRyeConfig config) {
         return inEnvironment(name).isPresent() || configured(name).isPresent();
     }
 
+    /** An empty value turns it off. One that is only known at run time does not. */
     boolean follows() {
-        return has("follow");
+        return inEnvironment("follow").map(it -> it.getValueFrom() != null || value("follow").isPresent())
+                .orElseGet(() -> configured("follow").filter(it -> !"".equals(it.getValue())).isPresent());
     }
 
     /** Empty also if the value is only known at run time. */

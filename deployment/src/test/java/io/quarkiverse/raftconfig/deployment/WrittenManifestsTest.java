@@ -204,6 +204,25 @@ class WrittenManifestsTest {
         assertThat(variables(manifest)).noneMatch(it -> it.contains("DISCOVERY") || it.contains("PEER"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = { "", "${STORE:}" })
+    void withAnEmptyAddressThePodsAreMembers(String follow) {
+        assertThat(claims(decorated(Map.of(SETTINGS + "follow", follow), set()))).containsExactly("data");
+    }
+
+    @Test
+    void anEmptyVariableOverridesTheAddress() {
+        assertThat(claims(decorated(Map.of(SETTINGS + "follow", "store:7431"),
+                set("", "", "env: [{name: QUARKUS_RAFT_CONFIG_FOLLOW, value: ''}]")))).containsExactly("data");
+    }
+
+    @Test
+    void theClaimOfTheNodeCanBeMountedAtAnotherPath() {
+        assertThat(claims(decorated(set("", "",
+                "volumeMounts: [{name: data, mountPath: /data}], env: [{name: QUARKUS_RAFT_CONFIG_DATA_DIR, value: /data/node}]"))))
+                .containsExactly("data");
+    }
+
     private static StatefulSet set() {
         return set("", "", "");
     }

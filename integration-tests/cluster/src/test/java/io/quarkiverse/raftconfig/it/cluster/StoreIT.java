@@ -100,7 +100,7 @@ class StoreIT {
                     .doesNotContain("CLUSTER OF ONE");
 
             // when a service starts with these variables, and a value is written with that password
-            Pattern.compile("(?m)^(QUARKUS_\\w+)=(.*)").matcher(printed).results()
+            Pattern.compile("(?m)^export (QUARKUS_\\w+)=(.*)").matcher(printed).results()
                     .forEach(it -> service.set(it.group(1), it.group(2)));
             start(service);
             String password = printed.replaceFirst("(?s).*Password: (\\w+).*", "$1");
