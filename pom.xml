@@ -34,6 +34,8 @@
         <module>rest/runtime</module>
         <module>rest/deployment</module>
         <module>store</module>
+        <module>openfeature/runtime</module>
+        <module>openfeature/deployment</module>
         <module>integration-tests</module>
     </modules>
 
@@ -63,6 +65,9 @@
         <mapdb.version>3.1.0</mapdb.version>
         <eclipse-collections.version>13.0.0</eclipse-collections.version>
         <pcollections.version>4.0.2</pcollections.version>
+        <openfeature.version>1.22.0</openfeature.version>
+        <json-logic.version>1.1.0</json-logic.version>
+        <semver4j.version>5.8.0</semver4j.version>
         <jspecify.version>1.0.0</jspecify.version>
         <assertj.version>3.27.6</assertj.version>
         <archunit.version>1.4.1</archunit.version>
@@ -142,6 +147,11 @@
                 <artifactId>quarkus-raft-config-deployment</artifactId>
                 <version>${project.version}</version>
             </dependency>
+            <dependency>
+                <groupId>io.quarkiverse.raftconfig</groupId>
+                <artifactId>quarkus-raft-config-openfeature</artifactId>
+                <version>${project.version}</version>
+            </dependency>
             <!-- MapDB's own POM has an lz4 with a known vulnerability (CVE-2025-12183), and version ranges, for which every build of
                  an application would ask all repositories: what it needs is named in the POM of the runtime instead. -->
             <dependency>
@@ -194,6 +204,21 @@
                 <groupId>org.pcollections</groupId>
                 <artifactId>pcollections</artifactId>
                 <version>${pcollections.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.openfeature</groupId>
+                <artifactId>sdk</artifactId>
+                <version>${openfeature.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.jamsesso</groupId>
+                <artifactId>json-logic-java</artifactId>
+                <version>${json-logic.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.semver4j</groupId>
+                <artifactId>semver4j</artifactId>
+                <version>${semver4j.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.jspecify</groupId>

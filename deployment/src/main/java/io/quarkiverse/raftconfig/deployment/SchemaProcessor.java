@@ -39,6 +39,7 @@ public final class SchemaProcessor {
     SchemaBuildItem schema(ValidationPhaseBuildItem beans, List<ConfigMappingBuildItem> mappings,
             List<ConfigPropertiesBuildItem> classes, CombinedIndexBuildItem index, List<SettingBuildItem> settings,
             RaftConfigBuildTimeConfig config, Capabilities capabilities, StayingBeansBuildItem staying,
+            List<DeclaredPrefixBuildItem> prefixes,
             BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
         ConstraintTexts constraints = new ConstraintTexts(index.getComputingIndex());
         List<Declaration> declarations = new ArrayList<>();
@@ -57,6 +58,7 @@ public final class SchemaProcessor {
             roots.add(new MappingRoot(it.getPrefix(), it.getConfigClass().getName(), true, List.of(it.getPrefix())));
             declarations.addAll(MappedDeclarations.ofClass(it.getConfigClass(), it.getPrefix(), constraints));
         }
+        prefixes.forEach(it -> declarations.add(it.declaration));
         Iterable<ConfigSource> sources = ConfigProvider.getConfig().getConfigSources();
         List<Declaration> ofSettings = SettingBuildItem.declarations(settings, sources);
         declarations.addAll(ofSettings);

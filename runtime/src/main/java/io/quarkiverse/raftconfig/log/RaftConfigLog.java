@@ -549,6 +549,11 @@ public interface RaftConfigLog extends BasicLogger {
     void constraintsNotChecked(String name, String declaredIn, String failure);
 
     @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5375, value = "%s %s. Evaluations that fail return the default value of the caller; other flags are not "
+            + "affected. Correct or remove the property.")
+    void invalidFlag(String name, String problem);
+
+    @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5334, value = "%s: secret only because a mapping of this application declares a Secret. Nodes with another application "
             + "or version may not know that, and then store and show the value in CLEAR TEXT. Add the name to "
             + "quarkus.raft-config.names.secret on all nodes. That setting replaces the default, so list your other secrets too.")

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.runtime;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.source.LiveValues;
 
 /**
  * The one running node of this process. The node starts before any bean exists, so beans find it here. In dev mode this class
@@ -77,6 +79,11 @@ public final class RaftConfigHolder {
 
     public static NameRules nameRules() {
         return running().nameRules();
+    }
+
+    /** For extensions that read properties themselves. Only available once the configuration is complete. */
+    public static LiveValues liveValues() {
+        return Objects.requireNonNull(running().configured(), "the configuration is not complete yet").liveValues();
     }
 
     /** The data directory of the running node; null if it has none, or a temporary one. */

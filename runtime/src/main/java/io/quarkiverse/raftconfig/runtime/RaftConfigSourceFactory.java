@@ -7,6 +7,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 import io.quarkiverse.raftconfig.schema.Schema;
+import io.quarkiverse.raftconfig.settings.Settings;
 import io.quarkiverse.raftconfig.settings.SettingsReader;
 import io.quarkiverse.raftconfig.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.source.NamesInterceptor;
@@ -56,8 +57,9 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         }
         LaunchMode launchMode = isTrue(context, INTEGRATION_TEST, false) ? LaunchMode.TEST : LaunchMode.current();
         Schema schema = Schema.of(Thread.currentThread().getContextClassLoader());
-        RunningNode node = NodeStart.start(SettingsReader.read(context, launchMode),
-                schema.declaredNames(InternalNames::propertyOf));
+        Settings settings = SettingsReader.read(context, launchMode);
+        RunningNode node = NodeStart.start(settings,
+                schema.declaredNames(InternalNames::propertyOf, settings.mapping().application().orElse(null)));
         RaftConfigHolder.set(node);
         // Before the source exists, so that the application never sees a value that is protected.
         security.reportsTo(node.nameRules());

@@ -113,6 +113,8 @@ public final class DeclaredValues {
         Object converted;
         try {
             converted = converter.convert(value);
+        } catch (InvalidValue e) {
+            return List.of(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             // A converter of the application may throw any exception, and its message may contain the value.
             return List.of("must be " + allowed(declaration) + declares(declaration));

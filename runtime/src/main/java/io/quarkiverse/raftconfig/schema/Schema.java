@@ -23,6 +23,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.name.DeclaredNames;
 import io.quarkiverse.raftconfig.name.LogLevel;
 import io.quarkiverse.raftconfig.name.Name;
@@ -210,6 +212,13 @@ public final class Schema {
         return !found.isEmpty() && found.stream().allMatch(it -> NUMBERS_AND_SWITCHES.contains(it.type().toString()));
     }
 
+    /** A name with another profile may belong to an application that lacks these declarations, and keeps a secret there. */
+    private boolean isDeclaredNotSecret(String name, @Nullable String application) {
+        String profile = Name.of(name).profile();
+        List<Declaration> found = profile == null || profile.equals(application) ? declarationsOf(name) : List.of();
+        return !found.isEmpty() && found.stream().allMatch(it -> it.has(Trait.NOT_SECRET));
+    }
+
     /** Whether a mapping declares {@code name} as a {@code Secret}. */
     public boolean isSecret(String name) {
         return declaresSecrets && declarationsOf(name).stream().anyMatch(it -> it.has(Trait.SECRET));
@@ -219,9 +228,11 @@ public final class Schema {
      * What these declarations add to the rules for names.
      *
      * @param propertyOf returns the property to which a stored name belongs: a plan for a secret is secret too
+     * @param application the setting of that name; null if it is not set
      */
-    public DeclaredNames declaredNames(UnaryOperator<String> propertyOf) {
-        return new DeclaredNames(this::isNumberOrSwitch, name -> isSecret(propertyOf.apply(name)),
+    public DeclaredNames declaredNames(UnaryOperator<String> propertyOf, @Nullable String application) {
+        return new DeclaredNames(name -> isNumberOrSwitch(name) || isDeclaredNotSecret(name, application),
+                name -> isSecret(propertyOf.apply(name)),
                 declaresSettings ? new DeclaredSettings(this) : null);
     }
 

@@ -10,6 +10,8 @@ public enum Trait {
     ONE_TEXT,
     /** A {@code Secret} of a mapping. */
     SECRET,
+    /** Its values are no secrets, whatever words its name has. */
+    NOT_SECRET,
     /** Of a live mapping or class that is also injected where it keeps its values. */
     ALSO_KEPT,
     /** Live only because of the setting {@code live}: the code does not ask for new values. */

@@ -77,6 +77,17 @@ public final class LiveValues implements LivePart {
                 () -> mapped(type, prefix));
     }
 
+    /**
+     * Runs {@code reader} now, and on the notifier thread whenever the names, or a value that it has read, have changed. Each
+     * run sees one state. A prefix can have only one reader.
+     */
+    public void keepReading(String prefix, Runnable reader) {
+        var unused = value(new Key(prefix, "", null), prefix + "*", () -> {
+            reader.run();
+            return true;
+        });
+    }
+
     /** Also refreshes the cached names. Without that, maps and lists would not get new elements. */
     @Override
     public CompletableFuture<Void> follow(SeenState state) {

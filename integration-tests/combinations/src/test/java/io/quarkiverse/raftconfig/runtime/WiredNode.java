@@ -115,7 +115,7 @@ public final class WiredNode {
         this.loop = loop;
         Schema schema = schema(deployment.declared());
         NameRules names = new NameRules(deployment.protectedNames(), NameRules.SECRET, deployment.tried(),
-                deployment.approved(), schema.declaredNames(InternalNames::propertyOf));
+                deployment.approved(), schema.declaredNames(InternalNames::propertyOf, null));
         encryption = new Encryption(id(), KEYS, names, Map::of);
         shown = new ShownState(node, encryption, loop::execute);
         List<String> profiles = List.of(deployment.name(), PROFILE);

@@ -1,0 +1,126 @@
+package io.quarkiverse.raftconfig.openfeature;
+
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.eclipse.microprofile.config.spi.Converter;
+import org.jspecify.annotations.Nullable;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+
+import dev.openfeature.sdk.ImmutableMetadata;
+import io.quarkiverse.raftconfig.schema.InvalidValue;
+
+/** Reads {@code true}, {@code false}, a percentage, or a flag in the format of flagd. Messages never quote the text. */
+public final class FlagConverter implements Converter<Flag> {
+    private static final Pattern PERCENTAGE = Pattern.compile("(100(\\.00?)?|\\d\\d?(\\.\\d\\d?)?)%");
+    /** 100 % in hundredths of a percent. */
+    private static final int EVERYBODY = 10_000;
+    private static final List<String> FIELDS = List.of("state", "variants", "defaultVariant", "targeting", "metadata",
+            "$evaluators");
+
+    /** Checks a write. An empty value counts as none (MP Config). */
+    @Override
+    public @Nullable Flag convert(String text) {
+        return text.isEmpty() ? null : read(text, mistake -> {
+            throw mistake;
+        });
+    }
+
+    /**
+     * @param mistakes gets what is wrong, but has a defined result in flagd, such as an operator with too few arguments
+     * @throws InvalidValue if the flag can't be evaluated at all
+     */
+    static Flag read(String text, Consumer<InvalidValue> mistakes) {
+        String value = text.strip();
+        if (value.startsWith("{")) {
+            return ofFlagd(Json.read(value).getAsJsonObject(), mistakes);
+        } else if (value.equals("true") || value.equals("false")) {
+            return onOrOff(value.equals("true"), null);
+        }
+        require(value.endsWith("%"), "expected true, false, a percentage such as 20%, or a JSON object in the format of flagd");
+        require(PERCENTAGE.matcher(value).matches(), "a percentage must be from 0% to 100%, with at most two decimals");
+        int share = new BigDecimal(value.replace("%", "")).movePointRight(2).intValueExact();
+        // The same users as with the operator fractional, without the cost of a rule.
+        return onOrOff(share == EVERYBODY, (flagKey, targetingKey, context) -> targetingKey == null ? null
+                : Operators.bucket(flagKey + targetingKey, EVERYBODY) < share ? "on" : "off");
+    }
+
+    private static Flag onOrOff(boolean byDefault, Flag.@Nullable Targeting targeting) {
+        return new Flag(true, Map.of("on", true, "off", false), byDefault ? "on" : "off", targeting, ImmutableMetadata.EMPTY);
+    }
+
+    private static Flag ofFlagd(JsonObject json, Consumer<InvalidValue> mistakes) {
+        if (!FIELDS.containsAll(json.keySet())) {
+            mistakes.accept(invalid("it has an unknown field; expected only " + String.join(", ", FIELDS)));
+        }
+        Object state = Json.plain(json.get("state"));
+        boolean enabled = Objects.equals(state, "ENABLED");
+        require(enabled || Objects.equals(state, "DISABLED"), "state must be ENABLED or DISABLED");
+        Map<String, Object> variants = variants(object(json, "variants"));
+        Object defaultVariant = Json.plain(json.get("defaultVariant"));
+        require(defaultVariant == null || variants.containsKey(defaultVariant), "defaultVariant is not one of the variants");
+        JsonObject rule = object(json, "targeting");
+        return new Flag(enabled, variants, (String) defaultVariant,
+                rule.isEmpty() ? null : new RuleReader(variants.keySet(), object(json, "$evaluators"), mistakes).read(rule),
+                metadata(object(json, "metadata")));
+    }
+
+    private static Map<String, Object> variants(JsonObject json) {
+        require(!json.isEmpty(), "it has no variants");
+        Map<String, Object> variants = new HashMap<>();
+        json.asMap().forEach((name, value) -> {
+            require(!value.isJsonNull(), "the value of a variant must not be null");
+            variants.put(name, Json.plain(value));
+        });
+        require(Stream.of(Boolean.class, String.class, Number.class, Map.class, List.class)
+                .anyMatch(type -> variants.values().stream().allMatch(type::isInstance)),
+                "all variants must have the same type");
+        return variants;
+    }
+
+    private static ImmutableMetadata metadata(JsonObject json) {
+        var metadata = ImmutableMetadata.builder();
+        json.asMap().forEach((name, member) -> {
+            Object value = Json.plain(member);
+            if (value instanceof String text) {
+                metadata.addString(name, text);
+            } else if (value instanceof Boolean truth) {
+                metadata.addBoolean(name, truth);
+            } else if (value instanceof Integer number) {
+                metadata.addInteger(name, number);
+            } else if (value instanceof Long number) {
+                metadata.addLong(name, number);
+            } else if (value instanceof Double number) {
+                metadata.addDouble(name, number);
+            } else {
+                throw invalid("metadata can only have strings, numbers and booleans");
+            }
+        });
+        return metadata.build();
+    }
+
+    /** Empty if the field is missing. */
+    private static JsonObject object(JsonObject flag, String field) {
+        JsonElement value = flag.get(field);
+        require(value == null || value.isJsonNull() || value.isJsonObject(), field + " must be an object");
+        return value instanceof JsonObject object ? object : new JsonObject();
+    }
+
+    static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw invalid(problem);
+        }
+    }
+
+    static InvalidValue invalid(String problem) {
+        return new InvalidValue("is not a valid flag: " + problem);
+    }
+}

@@ -1,0 +1,161 @@
+package io.quarkiverse.raftconfig.openfeature;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import dev.openfeature.sdk.ErrorCode;
+import dev.openfeature.sdk.EvaluationContext;
+import dev.openfeature.sdk.EventProvider;
+import dev.openfeature.sdk.Metadata;
+import dev.openfeature.sdk.ProviderEvaluation;
+import dev.openfeature.sdk.ProviderEventDetails;
+import dev.openfeature.sdk.Reason;
+import dev.openfeature.sdk.Value;
+import io.github.jamsesso.jsonlogic.evaluator.JsonLogicEvaluationException;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.schema.InvalidValue;
+
+/** Evaluates flags from memory. Each flag is read once after it has changed, and fails alone. Thread-safe. */
+public final class FlagProvider extends EventProvider {
+    /** The name of a property is this and the key of its flag. */
+    public static final String PREFIX = "flags.";
+
+    private final Supplier<@Nullable String> user;
+    private volatile Map<String, Definition> definitions = Map.of();
+
+    /** @param flag null if {@code problem} prevents all evaluations */
+    private record Definition(String text, @Nullable Flag flag, @Nullable String problem) {
+    }
+
+    /** @param user returns the targeting key for a context that has none, or null */
+    public FlagProvider(Supplier<@Nullable String> user) {
+        this.user = user;
+    }
+
+    /**
+     * Replaces all flags at once, and then fires an event if some have changed.
+     *
+     * @param texts by the key of the flag
+     */
+    public synchronized void update(Map<String, String> texts) {
+        Map<String, Definition> next = new HashMap<>();
+        Set<String> changed = new TreeSet<>(definitions.keySet());
+        changed.removeAll(texts.keySet());
+        texts.forEach((key, text) -> {
+            Definition definition = definitions.get(key);
+            if (definition == null || !definition.text().equals(text)) {
+                definition = read(key, text);
+                changed.add(key);
+            }
+            next.put(key, definition);
+        });
+        definitions = next;
+        if (!changed.isEmpty()) {
+            emitProviderConfigurationChanged(ProviderEventDetails.builder().flagsChanged(List.copyOf(changed)).build());
+        }
+    }
+
+    private static Definition read(String key, String text) {
+        List<InvalidValue> problems = new ArrayList<>();
+        Flag flag = null;
+        try {
+            flag = FlagConverter.read(text, problems::add);
+        } catch (InvalidValue e) {
+            problems.add(0, e);
+        }
+        String problem = problems.isEmpty() ? null : problems.get(0).getMessage();
+        if (problem != null) {
+            RaftConfigLog.LOG.invalidFlag(PREFIX + key, problem);
+        }
+        return new Definition(text, flag, problem);
+    }
+
+    /** @param typed returns the value of a variant in the requested type, or null if it has another */
+    private <T> ProviderEvaluation<T> evaluate(String key, T fallback, EvaluationContext context,
+            Function<Object, @Nullable T> typed) {
+        Definition definition = definitions.get(key);
+        if (definition == null) {
+            return error(ErrorCode.FLAG_NOT_FOUND, key, "is not set");
+        }
+        Flag flag = definition.flag();
+        if (flag == null) {
+            return error(ErrorCode.PARSE_ERROR, key, definition.problem());
+        }
+        var result = ProviderEvaluation.<T> builder().value(fallback).flagMetadata(flag.metadata());
+        if (!flag.enabled()) {
+            return result.reason(Reason.DISABLED.name()).build();
+        }
+        Flag.Targeting targeting = flag.targeting();
+        String match;
+        try {
+            match = targeting == null ? null : targeting.variant(key, targetingKey(context), context);
+        } catch (JsonLogicEvaluationException e) {
+            // Its message may quote the flag.
+            return error(ErrorCode.GENERAL, key, "has a rule that can't be evaluated with this context");
+        }
+        String variant = match != null ? match : flag.defaultVariant();
+        if (variant == null) {
+            return result.reason(Reason.DEFAULT.name()).build();
+        } else if (!flag.variants().containsKey(variant)) {
+            return error(ErrorCode.GENERAL, key, "has a rule that returned an unknown variant");
+        }
+        T value = typed.apply(flag.variants().get(variant));
+        Reason reason = match != null ? Reason.TARGETING_MATCH : targeting != null ? Reason.DEFAULT : Reason.STATIC;
+        return value == null ? error(ErrorCode.TYPE_MISMATCH, key, "has a value of another type")
+                : result.value(value).variant(variant).reason(reason.name()).build();
+    }
+
+    private @Nullable String targetingKey(EvaluationContext context) {
+        String given = context.getTargetingKey();
+        return given == null || given.isEmpty() ? user.get() : given;
+    }
+
+    /** The client adds the default value of the caller. */
+    private static <T> ProviderEvaluation<T> error(ErrorCode code, String key, @Nullable String problem) {
+        return ProviderEvaluation.<T> builder().errorCode(code).errorMessage(PREFIX + key + " " + problem).build();
+    }
+
+    @Override
+    public Metadata getMetadata() {
+        return () -> "raft-config";
+    }
+
+    @Override
+    public ProviderEvaluation<Boolean> getBooleanEvaluation(String key, Boolean fallback, EvaluationContext context) {
+        return evaluate(key, fallback, context, it -> it instanceof Boolean value ? value : null);
+    }
+
+    @Override
+    public ProviderEvaluation<String> getStringEvaluation(String key, String fallback, EvaluationContext context) {
+        return evaluate(key, fallback, context, it -> it instanceof String value ? value : null);
+    }
+
+    @Override
+    public ProviderEvaluation<Integer> getIntegerEvaluation(String key, Integer fallback, EvaluationContext context) {
+        return evaluate(key, fallback, context, it -> it instanceof Integer value ? value : null);
+    }
+
+    @Override
+    public ProviderEvaluation<Long> getLongEvaluation(String key, Long fallback, EvaluationContext context) {
+        return evaluate(key, fallback, context,
+                it -> it instanceof Integer || it instanceof Long ? ((Number) it).longValue() : null);
+    }
+
+    @Override
+    public ProviderEvaluation<Double> getDoubleEvaluation(String key, Double fallback, EvaluationContext context) {
+        return evaluate(key, fallback, context, it -> it instanceof Number value ? value.doubleValue() : null);
+    }
+
+    @Override
+    public ProviderEvaluation<Value> getObjectEvaluation(String key, Value fallback, EvaluationContext context) {
+        return evaluate(key, fallback, context, Value::objectToValue);
+    }
+}

@@ -1,0 +1,75 @@
+package io.quarkiverse.raftconfig.openfeature;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.Strictness;
+import com.google.gson.stream.JsonReader;
+
+/** Reads the JSON of flags. */
+final class Json {
+    /** Of objects and arrays in one flag. Rules are read and evaluated by recursion. */
+    static final int DEPTH_MAX = 32;
+    private static final Pattern POSITION = Pattern.compile(" at line \\d+ column \\d+");
+
+    private Json() {
+    }
+
+    /** @throws InvalidValue if {@code text} is not strict JSON, or is too deep */
+    static JsonElement read(String text) {
+        JsonReader reader = new JsonReader(new StringReader(text));
+        reader.setStrictness(Strictness.STRICT);
+        reader.setNestingLimit(DEPTH_MAX);
+        try {
+            JsonElement json = JsonParser.parseReader(reader);
+            // This throws if more text follows.
+            var unused = reader.peek();
+            return json;
+        } catch (JsonParseException | IOException e) {
+            // The rest of the message quotes the text.
+            String message = String.valueOf(e.getMessage());
+            Matcher position = POSITION.matcher(message);
+            throw FlagConverter.invalid(message.contains("Nesting limit")
+                    ? "it has more than " + DEPTH_MAX + " levels of objects and arrays"
+                    : "its JSON is malformed" + (position.find() ? position.group() : ""));
+        }
+    }
+
+    /** A map, list, string or boolean; for a number, the first of Integer, Long and Double that can hold it as written. */
+    static @Nullable Object plain(@Nullable JsonElement json) {
+        if (json == null || json.isJsonNull()) {
+            return null;
+        } else if (json instanceof JsonObject object) {
+            Map<String, @Nullable Object> members = new HashMap<>();
+            object.asMap().forEach((name, member) -> members.put(name, plain(member)));
+            return members;
+        } else if (json instanceof JsonPrimitive value) {
+            return value.isNumber() ? number(value.getAsString())
+                    : value.isString() ? value.getAsString() : value.getAsBoolean();
+        }
+        return json.getAsJsonArray().asList().stream().map(Json::plain).toList();
+    }
+
+    private static Number number(String text) {
+        try {
+            long whole = Long.parseLong(text);
+            if (whole == (int) whole) {
+                return (int) whole;
+            }
+            return whole;
+        } catch (NumberFormatException e) {
+            return Double.valueOf(text);
+        }
+    }
+}

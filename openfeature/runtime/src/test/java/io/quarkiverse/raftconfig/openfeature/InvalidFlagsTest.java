@@ -1,0 +1,81 @@
+package io.quarkiverse.raftconfig.openfeature;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import io.quarkiverse.raftconfig.schema.InvalidValue;
+
+class InvalidFlagsTest {
+    private final FlagConverter converter = new FlagConverter();
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            hidden | expected true, false, a percentage
+            20 | expected true, false, a percentage
+            120% | from 0% to 100%
+            100.01% | from 0% to 100%
+            -1% | from 0% to 100%
+            0.001% | at most two decimals
+            {"hidden": | malformed at line 1 column 11
+            {state:"ENABLED"} | malformed
+            {} hidden | malformed
+            {"hidden":1} | unknown field
+            {"state":"hidden"} | state must be
+            {"state":"ENABLED"} | no variants
+            {"state":"ENABLED","variants":[1]} | variants must be an object
+            {"state":"ENABLED","variants":{"a":null}} | must not be null
+            {"state":"ENABLED","variants":{"a":true,"b":"false"}} | same type
+            {"state":"ENABLED","variants":{"a":1},"defaultVariant":"hidden"} | defaultVariant is not
+            {"state":"ENABLED","variants":{"1":1},"defaultVariant":1} | defaultVariant is not
+            {"state":"ENABLED","variants":{"a":1},"metadata":{"hidden":[]}} | metadata can only
+            """)
+    void aWrongFlagIsRejectedWithItsReasonButWithoutItsText(String text, String reason) {
+        assertRejected(text, reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"if":[true,"hidden","off"]} | targeting.if[1] is not one of the variants
+            {"if":[true,"on",false,"off","hidden"]} | targeting.if[4] is not one of the variants
+            {"if":[true,{"fractional":[["on",1],["hidden",1]]}]} | targeting.if[1].fractional[1][0] is not one of
+            {"or":[{"var":"a"},"hidden"]} | targeting.or[1] is not one of
+            {"var":["a","hidden"]} | targeting.var[1] is not one of
+            {"if":[{"$ref":"a"},{"$ref":"a"}]},"$evaluators":{"a":"hidden"} | targeting.if[1].$ref is not one of
+            {"==":[1,1]} | targeting.== returns true or false
+            {"if":[{"hidden":1},"on"]} | targeting.if[0] has an unknown operator
+            {"log":"on"} | unknown operator
+            {"if":[{},"on"]} | exactly one operator
+            {"if":[{"in":["a","b","c"]},"on"]} | targeting.if[0].in has a wrong number of arguments
+            {"if":[{"sem_ver":["1","==","1"]},"on"]} | sem_ver[1] must be one of
+            {"if":[{"sem_ver":["1","=","hidden"]},"on"]} | sem_ver[2] is not a semantic version
+            {"fractional":["on",20]} | fractional[1] must be [variant, weight]
+            {"fractional":[[]]} | fractional[0] must be [variant, weight]
+            {"fractional":[["on",0.2]]} | must be a whole number
+            {"fractional":[["on",-1]]} | must be a whole number
+            {"$ref":"hidden"} | not in the $evaluators
+            {"$ref":"a"},"$evaluators":{"a":{"$ref":"a"}} | is in an evaluator
+            """)
+    void aWrongRuleIsRejectedWithItsPlace(String rule, String reason) {
+        assertRejected(EvaluationTest.withRule(rule), reason);
+    }
+
+    @Test
+    void aFlagHasAtMost32Levels() {
+        assertThat(converter.convert(withLevels(32))).isNotNull();
+        assertRejected(withLevels(33), "more than 32 levels");
+        assertRejected(withLevels(100_000), "more than 32 levels");
+    }
+
+    private static String withLevels(int levels) {
+        return EvaluationTest.withRule("{\"or\":".repeat(levels - 1) + "\"on\"" + "}".repeat(levels - 1));
+    }
+
+    private void assertRejected(String text, String reason) {
+        assertThatThrownBy(() -> converter.convert(text)).isInstanceOf(InvalidValue.class).hasMessageContaining(reason)
+                .hasMessageNotContaining("hidden");
+    }
+}
