@@ -32,6 +32,7 @@
         <cluster.executable/>
         <cluster.store>${project.basedir}/../../store/target/quarkus-app/quarkus-run.jar</cluster.store>
         <cluster.orders-app>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</cluster.orders-app>
+        <cluster.flags-app>${project.basedir}/../flags/target/quarkus-app/quarkus-run.jar</cluster.flags-app>
         <cluster.app-for-archive>${project.basedir}/../app/target/app-for-archive/quarkus-run.jar</cluster.app-for-archive>
         <cluster.next-version>${project.basedir}/../app/target/next-version/quarkus-run.jar</cluster.next-version>
     </properties>
@@ -81,6 +82,7 @@
                         <cluster.app>${cluster.app}</cluster.app>
                         <cluster.store>${cluster.store}</cluster.store>
                         <cluster.live>${project.basedir}/../live/target/quarkus-app/quarkus-run.jar</cluster.live>
+                        <cluster.flags-app>${cluster.flags-app}</cluster.flags-app>
                         <cluster.executable>${cluster.executable}</cluster.executable>
                         <cluster.app-for-archive>${cluster.app-for-archive}</cluster.app-for-archive>
                         <cluster.next-version>${cluster.next-version}</cluster.next-version>
@@ -155,6 +157,19 @@
                 <dependency>
                     <groupId>io.quarkiverse.raftconfig</groupId>
                     <artifactId>quarkus-raft-config-it-live</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-it-flags</artifactId>
                     <version>${project.version}</version>
                     <type>pom</type>
                     <scope>provided</scope>
@@ -278,6 +293,7 @@
                 <cluster.executable>${project.basedir}/../app/target/shop-runner</cluster.executable>
                 <cluster.orders-app>${project.basedir}/../orders/target/orders-runner</cluster.orders-app>
                 <cluster.store>${project.basedir}/../../store/target/store-runner</cluster.store>
+                <cluster.flags-app>${project.basedir}/../flags/target/flags-runner</cluster.flags-app>
             </properties>
         </profile>
         <profile>

@@ -1,0 +1,174 @@
+package io.quarkiverse.raftconfig.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** Two instances of the application {@code orders} have flags. They follow a shop, which lacks that extension. */
+@Tag("thorough")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class FlagsIT {
+    private static final Duration SOON = Duration.ofMinutes(2);
+
+    private final Path directory = ThreeReplicas.directory(FlagsIT.class);
+    private final Cluster cluster = Cluster.of(ThreeReplicas.app(), directory, Cluster.SMALL_JVM, 1);
+    private final Replica shop = cluster.replicas().get(0);
+    private final Followers followers = new Followers(cluster, directory, Cluster.SMALL_JVM);
+    private final List<Replica> orders = List.of(followers.make("orders-1"), followers.make("orders-2"));
+
+    @BeforeAll
+    void start() {
+        cluster.start();
+        // No instance runs that could reject this one.
+        write("broken", "120%");
+        for (Replica instance : orders) {
+            instance.useApp(Path.of(System.getProperty("cluster.flags-app")));
+            instance.start();
+        }
+        orders.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
+        awaitAll("missing", "FLAG_NOT_FOUND");
+        // A first check may take longer than a write waits for it.
+        await().atMost(SOON).until(() -> put("first?dryRun=true", "120%").status() == 422);
+    }
+
+    @AfterAll
+    void stop() {
+        followers.close();
+        cluster.close();
+    }
+
+    @Test
+    void bothInstancesAgreeOn100000UsersAndRaisingThePercentageDropsNobody() {
+        write("checkout", "20%");
+        awaitAll("checkout/events", "1");
+        BitSet fifth = agreedUsers("checkout");
+
+        write("checkout", "50%");
+        awaitAll("checkout/events", "2");
+        BitSet half = agreedUsers("checkout");
+
+        assertThat(fifth.cardinality()).isBetween(19_500, 20_500);
+        assertThat(half.cardinality()).isBetween(49_500, 50_500);
+        assertThat(fifth.stream().filter(user -> !half.get(user))).isEmpty();
+    }
+
+    @Test
+    void anOwnFlagWinsAgainstTheSharedOneAndSeesTheUserWhoHasLoggedIn() {
+        assertThat(shop.put("flags.own", "true").status()).isEqualTo(201);
+        awaitAll("own", "true");
+
+        write("own", forAnn("on"));
+
+        awaitAll("own", "false");
+        String login = "Basic " + Base64.getEncoder().encodeToString("ann:ann".getBytes(StandardCharsets.UTF_8));
+        assertThat(orders).extracting(it -> it.ask(SOON, "GET", "/flags/own", null, "Authorization", login).body())
+                .containsOnly("true");
+    }
+
+    @Test
+    void theFollowersRejectAWrongFlagWithItsReason() {
+        Reply reply = put("wrong", forAnn("yes"));
+
+        assertThat(reply.status()).as(reply.body()).isEqualTo(422);
+        assertThat(reply.body()).contains("targeting.if[1] is not one of the variants");
+    }
+
+    @Test
+    void aWrongFlagThatIsStoredAnywayFailsAlone() {
+        // when the shop takes two flags for secrets, so that the followers can't check them
+        write("new-api-token", "120%");
+        write("password-reset", "true");
+
+        // then only the wrong ones fail, and the shop still hides the values
+        awaitAll("password-reset", "true");
+        awaitAll("new-api-token", "PARSE_ERROR");
+        awaitAll("broken", "PARSE_ERROR");
+        assertThat(orders.get(0).log()).content().containsOnlyOnce("RAFTCFG05375: flags.new-api-token").doesNotContain("120%");
+        assertThat(shop.get(property("new-api-token")).body()).contains("new-api-token").doesNotContain("120%");
+    }
+
+    @Test
+    void aTemporaryFlagEndsByItself() {
+        write("sale", "false");
+
+        write("sale?until=8s", "true");
+
+        awaitAll("sale", "true");
+        awaitAll("sale", "false");
+    }
+
+    @Test
+    void aFlagIsWrittenAfterItsTrial() {
+        Reply reply = withTrial("good", "10s", "/flags/good");
+
+        assertThat(reply.status()).as(reply.body()).isEqualTo(201);
+        awaitAll("good", "true");
+    }
+
+    @Test
+    void aFlagThatMakesRequestsFailReachesOnlyOneInstance() {
+        Reply reply = withTrial("bad", "30s", "/flags/bad/faulty");
+
+        assertThat(reply.status()).as(reply.body()).isEqualTo(422);
+        awaitAll("bad", "FLAG_NOT_FOUND");
+        await().atMost(SOON).untilAsserted(() -> assertThat(answers("bad/events")).containsExactlyInAnyOrder("0", "2"));
+    }
+
+    /** Turns a flag on, while both instances get requests for {@code path}. */
+    private Reply withTrial(String key, String duration, String path) {
+        CompletableFuture<Reply> reply = CompletableFuture.supplyAsync(() -> put(key + "?trial=" + duration, "true"));
+        await().atMost(SOON).pollInterval(Duration.ofMillis(50)).until(() -> {
+            orders.forEach(it -> it.get(path));
+            return reply.isDone();
+        });
+        return reply.join();
+    }
+
+    /** Uses each library of the rules, for native executables. */
+    private static String forAnn(String variant) {
+        return """
+                {"state":"ENABLED","variants":{"on":true,"off":false},"defaultVariant":"off","targeting":{"if":[{"and":[
+                  {"in":[{"var":"targetingKey"},["ann"]]},{"sem_ver":["1.2","^","1"]},{"fractional":[[true]]}]},"%s"]}}"""
+                .formatted(variant);
+    }
+
+    private BitSet agreedUsers(String key) {
+        List<String> answers = answers(key + "/users");
+        assertThat(answers.get(1)).isEqualTo(answers.get(0));
+        return BitSet.valueOf(Base64.getDecoder().decode(answers.get(0)));
+    }
+
+    private List<String> answers(String path) {
+        return orders.stream().map(it -> it.ask(SOON, "GET", "/flags/" + path, null).body()).toList();
+    }
+
+    private void awaitAll(String path, String expected) {
+        await().atMost(SOON).untilAsserted(() -> assertThat(answers(path)).containsOnly(expected));
+    }
+
+    private void write(String keyAndQuery, String value) {
+        Reply reply = put(keyAndQuery, value);
+        assertThat(reply.isSuccess()).as(reply.body()).isTrue();
+    }
+
+    private Reply put(String keyAndQuery, String value) {
+        return shop.ask(SOON, "PUT", property(keyAndQuery), value);
+    }
+
+    private static String property(String key) {
+        return "/raft-config/v1/properties/%25orders.flags." + key;
+    }
+}
