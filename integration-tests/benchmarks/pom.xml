@@ -18,6 +18,10 @@
         </dependency>
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
+            <artifactId>quarkus-raft-config-openfeature</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config-it-cluster</artifactId>
             <version>${project.version}</version>
         </dependency>
