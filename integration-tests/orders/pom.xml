@@ -15,7 +15,7 @@
         <!-- It needs no HTTP API of its own. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
-            <artifactId>quarkus-raft-config-core</artifactId>
+            <artifactId>quarkus-raft-config-openfeature</artifactId>
         </dependency>
         <dependency>
             <groupId>io.quarkus</groupId>
@@ -29,7 +29,7 @@
         <!-- Makes Maven build it first. Only the build of the application uses it. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
-            <artifactId>quarkus-raft-config-core-deployment</artifactId>
+            <artifactId>quarkus-raft-config-openfeature-deployment</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
             <scope>test</scope>

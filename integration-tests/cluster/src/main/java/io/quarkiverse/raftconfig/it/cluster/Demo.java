@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
@@ -30,6 +32,8 @@ public final class Demo {
     private static final String DISCOUNT = "shop.discount-percent";
     private static final String PAYMENTS = "%orders.bank.url";
     private static final String TIMEOUT = "%orders.bank.timeout";
+    private static final String FLAG = "%orders.flags.new-checkout";
+    private static final int CUSTOMERS = 40;
     private static final String SETTING = "quarkus.raft-config.";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     /** Five JVMs start at once. They need not verify classes that were just built. */
@@ -129,6 +133,7 @@ public final class Demo {
         change();
         rejectATypo();
         tryAWrongAddress();
+        rollOutAFeature();
         Replica killed = killTheLeader();
         if (exit) {
             orders.forEach(Replica::close);
@@ -194,9 +199,31 @@ public final class Demo {
         }
     }
 
+    private void rollOutAFeature() {
+        title("5  A feature flag is on for the same customers (#) on each instance");
+        showCustomers("20%", 201);
+        showCustomers("50%", 200);
+    }
+
+    private void showCustomers(String share, int expectedStatus) {
+        String before = checkouts(orders.get(0));
+        print("PUT %s = %s", FLAG, share);
+        put(FLAG, "", share, expectedStatus);
+        for (Replica instance : orders) {
+            Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> !checkouts(instance).equals(before));
+            print("%-8s  %s", instance.id(), checkouts(instance));
+        }
+    }
+
+    private static String checkouts(Replica instance) {
+        return IntStream.rangeClosed(1, CUSTOMERS)
+                .mapToObj(i -> instance.get("/orders/checkout?customer=" + i).body().equals("new") ? "#" : ".")
+                .collect(Collectors.joining());
+    }
+
     private Replica killTheLeader() {
         Replica leader = cluster.awaitLeader(Cluster.START_TIMEOUT);
-        title("5  kill -9 " + leader.handle().pid() + ", the leader " + leader.id());
+        title("6  kill -9 " + leader.handle().pid() + ", the leader " + leader.id());
         Cluster.Takeover takeover = cluster.killAndWrite(leader, DISCOUNT, "25");
         print("PUT %s = 25   is acknowledged %s after the kill; %s leads now", DISCOUNT, millis(takeover.firstAck()),
                 cluster.awaitLeader(Cluster.START_TIMEOUT).id());

@@ -34,7 +34,8 @@ class DemoIT {
                 "2  A change", "two cups cost 24.90 EUR", "orders-2  offers 20 % off",
                 "3  A typo", "422", "must be a duration", "orders.Payments#timeout",
                 "4  A wrong address", "422", "HTTP requests", "never stored",
-                "5  kill -9", "leads now", "two cups cost 23.65 EUR", "orders-2  offers 25 % off",
+                "5  A feature flag", "= 20%", "orders-2", "#", "= 50%", "orders-2", "#",
+                "6  kill -9", "leads now", "two cups cost 23.65 EUR", "orders-2  offers 25 % off",
                 "All replicas stopped.");
 
         // and the wrong address has reached only one instance
