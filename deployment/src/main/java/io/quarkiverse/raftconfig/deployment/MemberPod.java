@@ -73,8 +73,10 @@ record MemberPod(Workload workload, PodSpec pod, PodSpec wanted) {
         if (written == QUARKUS_GRACE_SECONDS) {
             pod.setTerminationGracePeriodSeconds(needed);
         } else if (written < needed) {
-            LOG.warnf("The StatefulSet has terminationGracePeriodSeconds: %d, but a member may delay its stop for %d seconds to "
-                    + "keep the majority. Kubernetes would kill it earlier. Raise the period, or lower %s", written, needed,
+            LOG.warnf(
+                    "The StatefulSet has terminationGracePeriodSeconds: %d, but a member may delay its stop for %d seconds to "
+                            + "keep the majority. Kubernetes would kill it earlier. Raise the period, or lower %s",
+                    written, needed,
                     key("shutdown.majority-timeout"));
         }
     }
