@@ -41,7 +41,7 @@ public final class FlagConverter implements Converter<Flag> {
     static Flag read(String text, Consumer<InvalidValue> mistakes) {
         String value = text.strip();
         if (value.startsWith("{")) {
-            return ofFlagd(Json.read(value).getAsJsonObject(), mistakes);
+            return ofFlagd(Json.read(value, mistakes).getAsJsonObject(), mistakes);
         } else if (value.equals("true") || value.equals("false")) {
             return onOrOff(value.equals("true"), null);
         }

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -56,9 +55,9 @@ final class Operators {
             AllExpression.INSTANCE, ArrayHasExpression.SOME, ArrayHasExpression.NONE, InExpression.INSTANCE,
             SubstringExpression.INSTANCE, MissingExpression.ALL, MissingExpression.SOME,
             // That of the library throws for a missing attribute, and writes a large id as 1.2345678E7.
-            new Operator("cat", (arguments, data) -> arguments.stream().map(Operators::text).collect(Collectors.joining())),
-            new Operator("fractional", Operators::fractional),
-            new Operator("sem_ver", (arguments, data) -> arguments.size() == 3 ? compareVersions(arguments) : null),
+            new Operator("cat", arguments -> arguments.stream().map(Operators::text).collect(Collectors.joining())),
+            new Fractional("fractional"),
+            new Operator("sem_ver", arguments -> arguments.size() == 3 ? compareVersions(arguments) : null),
             ofStrings("starts_with", String::startsWith), ofStrings("ends_with", String::endsWith))
             .collect(Collectors.toUnmodifiableMap(JsonLogicExpression::key, Function.identity()));
 
@@ -76,12 +75,21 @@ final class Operators {
     private Operators() {
     }
 
-    private record Operator(String key,
-            BiFunction<List<Object>, Object, @Nullable Object> function) implements JsonLogicExpression {
+    private record Operator(String key, Function<List<Object>, @Nullable Object> function) implements JsonLogicExpression {
         @Override
         public @Nullable Object evaluate(JsonLogicEvaluator evaluator, JsonLogicArray arguments, Object data, String path)
                 throws JsonLogicEvaluationException {
-            return function.apply(evaluator.evaluate(arguments, data, path), data);
+            return function.apply(evaluator.evaluate(arguments, data, path));
+        }
+    }
+
+    private record Fractional(String key) implements JsonLogicExpression {
+        @Override
+        public @Nullable Object evaluate(JsonLogicEvaluator evaluator, JsonLogicArray arguments, Object data, String path)
+                throws JsonLogicEvaluationException {
+            // Decided before the evaluation: a list from the context must not become a share.
+            boolean hasSeed = !arguments.isEmpty() && !(arguments.get(0) instanceof JsonLogicArray);
+            return fractional(evaluator.evaluate(arguments, data, path), hasSeed, data);
         }
     }
 
@@ -93,8 +101,7 @@ final class Operators {
         return (Integer.toUnsignedLong(MurmurHash3.hash32x86(seed.getBytes(StandardCharsets.UTF_8))) * total) >>> 32;
     }
 
-    private static @Nullable Object fractional(List<Object> arguments, Object data) {
-        boolean hasSeed = !arguments.isEmpty() && !(arguments.get(0) instanceof List);
+    private static @Nullable Object fractional(List<Object> arguments, boolean hasSeed, Object data) {
         Object seed = hasSeed ? arguments.get(0) : defaultSeed(data);
         List<List<?>> shares = arguments.stream().skip(hasSeed ? 1 : 0).<List<?>> map(it -> (List<?>) it).toList();
         long total = shares.stream().mapToLong(Operators::weight).sum();
@@ -136,7 +143,7 @@ final class Operators {
     }
 
     private static Operator ofStrings(String key, BiPredicate<String, String> condition) {
-        return new Operator(key, (arguments, data) -> (arguments.size() == 2 && arguments.get(0) instanceof String whole
+        return new Operator(key, arguments -> (arguments.size() == 2 && arguments.get(0) instanceof String whole
                 && arguments.get(1) instanceof String part) ? condition.test(whole, part) : null);
     }
 

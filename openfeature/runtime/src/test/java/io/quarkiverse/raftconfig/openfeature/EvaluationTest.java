@@ -97,6 +97,44 @@ class EvaluationTest {
         assertThat(client.getBooleanValue("flag", !expected, context)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"or":[{"and":[{"==":[{"var":"tenant"},"acme"]},"on"]},"off"]} | on
+            {"or":[{"and":[{"==":[{"var":"tenant"},"globex"]},"on"]},"off"]} | off
+            {"or":[{"if":[{"var":"beta"},"off",false]},0,"",[],"on"]} | on
+            {"and":["any text","on"]} | on
+            {"fractional":[["on",2147483647],["off",0]]} | on
+            {"fractional":[["on",{"var":"id"}],["off",0]]} | on
+            {"fractional":[["on",{"var":"nan"}],["on",{"var":"tenant"}]]} | off
+            {"fractional":[{"var":"tenant"},["on"]]} | on
+            {"fractional":[{"var":"id"},["on"]]} | off
+            {"fractional":[{"cat":{"var":"id"}},["on"]]} | on
+            {"fractional":[{"var":"missing"},["on"]]} | off
+            {"fractional":[{"var":"list"},["off"]]} | off
+            {"if":[{"sem_ver":[{"var":"version"},"<","1"]},"on"]} | off
+            {"if":[{"sem_ver":[{"var":"list"},">","1"]},"on"]} | off
+            {"if":[{"in":[{"var":"missing"},["acme"]]},"on"]} | off
+            {"if":[{"in":["acme",{"var":"missing"}]},"on"]} | off
+            {"if":[{">":[{"var":"tenant"},1]},"on"]} | off
+            {"if":[{"var":"tenant.name"},"on"]} | off
+            """)
+    void anUnusualRuleOrAttributeStillGivesAVariant(String rule, String variant) {
+        write(withRule(rule));
+        EvaluationContext context = new MutableContext("ann").add("tenant", "acme").add("id", 7).add("nan", Double.NaN)
+                .add("list", List.of(new Value("on"), new Value(1_000_000))).add("version", "99999999999999999999.0.0");
+
+        FlagEvaluationDetails<Boolean> details = client.getBooleanDetails("flag", false, context);
+
+        assertThat(details.getVariant()).as("%s gives %s", rule, details).isEqualTo(variant);
+    }
+
+    @Test
+    void aStoredFlagWithADuplicateKeyUsesTheLastOne() {
+        provider.update(Map.of("flag", withRule("{\"or\":\"off\",\"or\":\"on\"}")));
+
+        assertThat(client.getBooleanValue("flag", false)).isTrue();
+    }
+
     @Test
     void aNumberIsNeverCutToFitTheType() {
         write(withValue("9007199254740993"));

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.openfeature.sdk.Client;
@@ -77,12 +78,13 @@ class FlagdSuiteTest {
             }
         });
 
-        assertThat(rejected).hasSize(6).allMatch(it -> it.matches(".*(wrong-args|invalid-operator|nonexistent|negative).*"));
+        assertThat(rejected).hasSize(7)
+                .allMatch(it -> it.matches(".*(wrong-args|invalid-operator|nonexistent|negative|zero-weights).*"));
     }
 
     /** Each flag gets the evaluators of the file. */
     private Map<String, String> flags() throws IOException {
-        JsonObject file = Json.read(Files.readString(suite.resolve("flags/testkit-flags.json"))).getAsJsonObject();
+        JsonObject file = json(Files.readString(suite.resolve("flags/testkit-flags.json"))).getAsJsonObject();
         Map<String, String> flags = new HashMap<>();
         file.getAsJsonObject("flags").asMap().forEach((key, flag) -> {
             flag.getAsJsonObject().add("$evaluators", file.get("$evaluators"));
@@ -167,7 +169,7 @@ class FlagdSuiteTest {
         return switch (type) {
             case "String" -> new Value(text);
             case "Float" -> new Value(Double.valueOf(text));
-            default -> Value.objectToValue(Json.plain(Json.read(text)));
+            default -> Value.objectToValue(Json.plain(json(text)));
         };
     }
 
@@ -177,5 +179,11 @@ class FlagdSuiteTest {
 
     private static List<String> arguments(String step) {
         return QUOTED.matcher(step).results().map(it -> it.group(1).translateEscapes()).toList();
+    }
+
+    private static JsonElement json(String text) {
+        return Json.read(text, mistake -> {
+            throw mistake;
+        });
     }
 }

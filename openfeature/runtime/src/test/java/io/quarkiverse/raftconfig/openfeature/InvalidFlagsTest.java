@@ -23,6 +23,11 @@ class InvalidFlagsTest {
             {"hidden": | malformed at line 1 column 11
             {state:"ENABLED"} | malformed
             {} hidden | malformed
+            {"hidden":{},"hidden":2} | duplicate key at line 1 column 22
+            {"state":"ENABLED","variants":{"hidden":1,"hidden":2}} | duplicate key
+            {"state":"ENABLED","variants":{"a":NaN}} | malformed
+            {"state":"ENABLED","variants":{"a":1},"targeting":"a"} | targeting must be an object
+            1e1% | from 0% to 100%
             {"hidden":1} | unknown field
             {"state":"hidden"} | state must be
             {"state":"ENABLED"} | no variants
@@ -56,6 +61,20 @@ class InvalidFlagsTest {
             {"fractional":[[]]} | fractional[0] must be [variant, weight]
             {"fractional":[["on",0.2]]} | must be a whole number
             {"fractional":[["on",-1]]} | must be a whole number
+            {"fractional":[["on",0],["off",0]]} | targeting.fractional must have weights whose sum is from 1 to 2147483647
+            {"fractional":["hidden",["on",2147483647],["off"]]} | weights whose sum
+            {"fractional":[["on",2147483647],["off",1],["off",{"var":"a"}]]} | weights whose sum
+            {"fractional":[7,["on",1]]} | fractional[0] is the seed, and must be text
+            {"fractional":[null,["on",1]]} | fractional[0] is the seed, and must be text
+            {"fractional":[]} | wrong number of arguments
+            {"or":[{"if":[{"var":"beta"},"hidden"]},"off"]} | targeting.or[0].if[1] is not one of
+            {"or":[{"and":[{"var":"beta"},"hidden"]},"off"]} | targeting.or[0].and[1] is not one of
+            {"or":[{"==":[1,1]},"off"]} | targeting.or[0].== returns true or false
+            {"and":[{"==":[{"var":"tenant"},"acme"]},"on"]} | targeting.and[0].== returns true or false
+            {"or":[{"$ref":"a"},{"$ref":"a"}]},"$evaluators":{"a":false} | targeting.or[1].$ref is not one of
+            {"if":[{"==":[1,2],"==":[1,1]},"on"]} | duplicate key
+            {"if":[true,["on"]]} | targeting.if[1] is not one of
+            {"$ref":null} | not in the $evaluators
             {"$ref":"hidden"} | not in the $evaluators
             {"$ref":"a"},"$evaluators":{"a":{"$ref":"a"}} | is in an evaluator
             """)
