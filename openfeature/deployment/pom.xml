@@ -56,6 +56,11 @@
                     <systemPropertyVariables>
                         <quarkus.http.test-port>0</quarkus.http.test-port>
                     </systemPropertyVariables>
+                    <!-- For FlagsOfMemberTest. -->
+                    <environmentVariables>
+                        <FLAGS_NEW_CHECKOUT>true</FLAGS_NEW_CHECKOUT>
+                        <FLAGS_ALSO_IN_FILE>true</FLAGS_ALSO_IN_FILE>
+                    </environmentVariables>
                 </configuration>
             </plugin>
             <plugin>

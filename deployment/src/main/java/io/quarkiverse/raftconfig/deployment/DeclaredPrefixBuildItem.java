@@ -10,8 +10,8 @@ import io.quarkiverse.raftconfig.schema.ValueType;
 import io.quarkus.builder.item.MultiBuildItem;
 
 /**
- * The properties below a prefix, which an extension reads itself after each change. They are optional and no secrets. Unlike
- * with a mapping, one invalid value neither prevents a start nor holds back the others.
+ * The properties below a prefix, which an extension reads itself after each change. They are optional and are not secrets.
+ * Unlike with a mapping, one invalid value neither prevents a start nor holds back the others.
  */
 public final class DeclaredPrefixBuildItem extends MultiBuildItem {
     final Declaration declaration;

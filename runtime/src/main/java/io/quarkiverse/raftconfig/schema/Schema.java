@@ -231,7 +231,7 @@ public final class Schema {
      * @param application the setting of that name; null if it is not set
      */
     public DeclaredNames declaredNames(UnaryOperator<String> propertyOf, @Nullable String application) {
-        return new DeclaredNames(name -> isNumberOrSwitch(name) || isDeclaredNotSecret(name, application),
+        return new DeclaredNames(name -> isNumberOrSwitch(name) || isDeclaredNotSecret(propertyOf.apply(name), application),
                 name -> isSecret(propertyOf.apply(name)),
                 declaresSettings ? new DeclaredSettings(this) : null);
     }

@@ -10,7 +10,7 @@ public enum Trait {
     ONE_TEXT,
     /** A {@code Secret} of a mapping. */
     SECRET,
-    /** Its values are no secrets, whatever words its name has. */
+    /** Its values are not secrets, whatever words its name has. */
     NOT_SECRET,
     /** Of a live mapping or class that is also injected where it keeps its values. */
     ALSO_KEPT,

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -46,7 +47,8 @@ class FlagsOfMemberTest {
             .withApplicationRoot(jar -> jar.addClass(Shop.class).addAsResource(new StringAsset("""
                     quarkus.raft-config.application=shop
                     quarkus.raft-config.rest.security=required
-                    quarkus.raft-config.names.approval=flags.approved
+                    quarkus.raft-config.names.approval=flags.password-reset
+                    quarkus.raft-config.secrets.key=MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=
                     quarkus.raft-config.live=safe
                     quarkus.http.auth.basic=true
                     quarkus.http.auth.proactive=false
@@ -57,6 +59,7 @@ class FlagsOfMemberTest {
                     quarkus.security.users.embedded.users.ben=ben
                     quarkus.security.users.embedded.roles.ben=raft-config-admin
                     flags.deployed=true
+                    flags.also-in-file=false
                     flags.broken=120%
                     flags.unresolved=${nowhere}
                     """), "application.properties"))
@@ -167,6 +170,7 @@ class FlagsOfMemberTest {
 
         assertThat(by("ann").get("/shop").asString()).isEqualTo("on");
         assertThat(by("ann").get("/shop/loop/authenticated").asString()).isEqualTo("on");
+        assertThat(by("ann").get("/shop/loop").asString()).as("an event loop can't wait for the login").isEqualTo("off");
         assertThat(by("ann").get("/shop?key=ben").asString()).isEqualTo("off");
         assertThat(by("ben").get("/shop").asString()).isEqualTo("off");
         assertThat(RestAssured.get("/shop").asString()).isEqualTo("off");
@@ -175,14 +179,32 @@ class FlagsOfMemberTest {
     }
 
     @Test
-    void aProposedFlagCountsAfterItsApproval() {
-        by("ann").body("true").put(API + "properties/flags.approved").then().statusCode(202);
-        assertThat(isOn("approved")).isFalse();
+    void aProposedFlagIsNotEncryptedAndCountsAfterItsApproval() {
+        by("ann").body("100%").put(API + "properties/flags.password-reset").then().statusCode(202);
+        assertThat(isOn("password-reset")).isFalse();
+        assertThat(by("ben").get(API + "proposals").asString()).contains("100%");
 
         int proposal = by("ben").get(API + "proposals").path("proposals[0].revision");
         by("ben").post(API + "proposals/" + proposal + "/approval").then().statusCode(200);
 
-        await().atMost(SOON).until(() -> isOn("approved"));
+        await().atMost(SOON).until(() -> isOn("password-reset"));
+    }
+
+    @Test
+    void aPlannedFlagIsEncryptedOnlyIfItBelongsToAnotherApplication() {
+        Map.of("flags.later-token", "11.1%", "%shop.flags.later-token", "22.2%", "%billing.flags.later-token", "33.3%")
+                .forEach((name, value) -> by("ann").body(value).queryParam("at", "2999-01-01T00:00:00Z")
+                        .put(API + "properties/{name}", name).then().statusCode(202));
+
+        assertThat(by("ben").get(API + "plans").asString()).contains("11.1%", "22.2%").doesNotContain("33.3%");
+    }
+
+    /** The POM sets the variables. */
+    @Test
+    void anEnvironmentVariableSetsAKeyWithDashesOnlyIfAnotherSourceHasIt() {
+        assertThat(error("new-checkout")).isEqualTo(ErrorCode.FLAG_NOT_FOUND);
+        assertThat(isOn("new.checkout")).isTrue();
+        assertThat(isOn("also-in-file")).isTrue();
     }
 
     @Test
