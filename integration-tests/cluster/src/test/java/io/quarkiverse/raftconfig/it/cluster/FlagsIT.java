@@ -103,10 +103,12 @@ class FlagsIT {
     @Test
     void aTemporaryFlagEndsByItself() {
         write("sale", "false");
+        awaitAll("sale/events", "1");
 
         write("sale?until=8s", "true");
 
-        awaitAll("sale", "true");
+        // One event for the start and one for the end. A slow test could miss the value between them.
+        awaitAll("sale/events", "3");
         awaitAll("sale", "false");
     }
 
