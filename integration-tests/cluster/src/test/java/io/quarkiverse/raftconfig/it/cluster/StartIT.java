@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StartIT {
     /** The parts of this extension, and the libraries that only it brings. */
     private static final Map<String, Integer> CLASSES_MAX = Map.of(
-            "io.quarkiverse.raftconfig", 1_600,
+            "io.quarkiverse.raftconfig", 1_650,
             "org.mapdb", 220,
             "org.eclipse.collections", 70);
 

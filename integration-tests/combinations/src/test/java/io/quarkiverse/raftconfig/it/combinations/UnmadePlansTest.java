@@ -26,7 +26,7 @@ class UnmadePlansTest {
         // given a plan, and then an application that can't use its value
         plan(name, Value.UNUSABLE);
         installation.startOrders();
-        Timeline timeline = new Timeline(installation, name.read());
+        Timeline timeline = new Timeline(installation, name.read(), name::isReadOn);
 
         // when it is due
         installation.time().passMillis(AFTER_THE_BEGIN_MILLIS);
@@ -50,7 +50,7 @@ class UnmadePlansTest {
         // given a plan
         installation.startOrders();
         plan(name, Value.USABLE);
-        Timeline timeline = new Timeline(installation, name.read());
+        Timeline timeline = new Timeline(installation, name.read(), name::isReadOn);
 
         // when it is cancelled
         installation.json(installation.member(), new Exchange("DELETE", "plans/" + name.written).query("timeout", "60s"));

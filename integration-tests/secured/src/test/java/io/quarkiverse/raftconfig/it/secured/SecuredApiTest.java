@@ -67,6 +67,9 @@ class SecuredApiTest {
             GET /caller                       -                                                  401 200 200 200 200 200
             GET /nodes/{id}/status            -                                                  401 403 404 404 404 404
             GET /nodes/{id}/effective         -                                                  401 403 404 403 404 404
+            GET /applications                 -                                                  401 403 200 200 200 200
+            GET /applications/{application}/schema  -                                            401 403 404 403 404 404
+            GET /applications/{application}/effective  -                                         401 403 404 403 404 404
             GET /backup                       -                                                  401 403 403 403 403 200
             POST /restore                     -                                                  401 403 403 403 403 415
             GET /members                      -                                                  401 403 200 200 200 200
