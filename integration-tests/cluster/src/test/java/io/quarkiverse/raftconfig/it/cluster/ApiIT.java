@@ -56,6 +56,7 @@ class ApiIT {
             moveFiles(client);
             changePlans(client);
             lookAtNodes(client, third);
+            lookAtApplications(client);
             changeMembers(client, third);
         }
         is(200, follower.send(Map.of("to", follows.id())).post("/leader/transfer"));
@@ -69,6 +70,12 @@ class ApiIT {
 
         // then all of the document was met, and nothing else
         document.assertAllMet(FOLLOWER, LEADER);
+    }
+
+    private static void lookAtApplications(Client client) {
+        is(200, client.ask().get("/applications"));
+        is(200, client.ask().get("/applications/shop/schema"));
+        is(200, client.ask().get("/applications/shop/effective"));
     }
 
     private static void backUpAndRestore(Client client) {
