@@ -1,9 +1,11 @@
 package io.quarkiverse.raftconfig.write;
 
+import java.util.List;
 import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.node.call.Deadline;
 import io.quarkiverse.raftconfig.node.call.NodeCalls;
@@ -19,6 +21,8 @@ final class Attempt {
     /** Of the other applications. */
     volatile Verdicts verdicts = Verdicts.NOT_ASKED;
 
+    /** See {@link Written#startProblems}. */
+    volatile List<Violation> startProblems = List.of();
     /** With what the rules have added. */
     volatile Write write;
     /** The rule that is being checked; null between rules. */

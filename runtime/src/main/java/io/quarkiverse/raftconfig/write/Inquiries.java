@@ -23,6 +23,10 @@ final class Inquiries {
 
     /** @param isSecret true for the names whose values the other applications must not get */
     static Inquiry of(Write write, Basis basis, Predicate<String> isSecret) {
+        return of(topic(write, basis), write, basis, isSecret);
+    }
+
+    static Inquiry of(Inquiry.Topic topic, Write write, Basis basis, Predicate<String> isSecret) {
         Transaction transaction = write.transaction();
         boolean comparesFail = comparesFail(transaction, basis);
         List<Change> changes = Stream.concat((comparesFail ? transaction.otherwise() : transaction.changes()).stream(),
@@ -32,8 +36,7 @@ final class Inquiries {
         SortedSet<String> hidden = Stream.concat(changes.stream(), otherwise.stream()).map(Change::name)
                 .filter(name -> InternalNames.contain(name) || isSecret.test(name))
                 .collect(Collectors.toCollection(TreeSet::new));
-        return new Inquiry(topic(write, basis), basis.stored().revision(), sent(changes, hidden), sent(otherwise, hidden),
-                hidden,
+        return new Inquiry(topic, basis.stored().revision(), sent(changes, hidden), sent(otherwise, hidden), hidden,
                 write.schedule().until() != null, write.target() instanceof Target.OpenProposal open ? open.revision() : 0);
     }
 
@@ -44,8 +47,10 @@ final class Inquiries {
 
     /** The other applications make the checks that the {@link Policy} requires of this one. */
     private static Inquiry.Topic topic(Write write, Basis basis) {
-        if (write.origin() == Write.Origin.FOLLOWER) {
-            return Undo.goesBack(write, basis) ? Inquiry.Topic.TYPES : Inquiry.Topic.NEW_VALUES;
+        if (write.kind() == Write.Kind.ROLLBACK || Undo.restoresState(write, basis)) {
+            return Inquiry.Topic.TYPES;
+        } else if (write.origin() == Write.Origin.FOLLOWER) {
+            return Undo.goesBack(write, basis) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.NEW_VALUES;
         } else if (write.kind() == Write.Kind.CHANGE || write.kind() == Write.Kind.IMPORT) {
             return Inquiry.Topic.NEW_VALUES;
         }

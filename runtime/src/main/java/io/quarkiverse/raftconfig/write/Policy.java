@@ -56,9 +56,9 @@ final class Policy {
                     DRIFT, REMOVALS, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES);
             case APPROVAL -> List.of(TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, OTHER_APPLICATIONS);
             case BEGIN -> List.of(SIZE, NEW_VALUES, NEXT_START, OTHER_APPLICATIONS);
-            // Going back needs neither a mapping that has the name, nor a check of the next start.
-            case UNDO ->
-                List.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, OTHER_APPLICATIONS, TRIABLE);
+            // Going back needs no mapping that has the name.
+            case UNDO -> List.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, NEXT_START,
+                    OTHER_APPLICATIONS, TRIABLE);
             case ROLLBACK -> List.of(SIZE, TYPES, IF_MATCH, RIGHTS, APPROVAL, PROPOSABLE, OTHER_APPLICATIONS);
             case RESTORE -> List.of(SIZE, TYPES);
             case CANCEL -> List.of(APPROVAL, PROPOSABLE);

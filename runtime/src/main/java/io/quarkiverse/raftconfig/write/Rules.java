@@ -73,9 +73,7 @@ final class Rules {
 
     /** Whether the rules of {@code write} need the current state: this node may lag behind. */
     boolean needCurrentState(Write write) {
-        // Only the current state shows whether an undo is really one.
-        Write.Kind kind = write.kind() == Write.Kind.UNDO ? Write.Kind.CHANGE : write.kind();
-        return Policy.of(kind, write.origin()).stream().anyMatch(rule -> switch (rule) {
+        return Policy.of(write.kind(), write.origin()).stream().anyMatch(rule -> switch (rule) {
             case CONDITIONS -> write.transaction().changes().stream().anyMatch(it -> isGuard(it, write));
             case PLANNABLE -> !write.schedule().isNow();
             case NEXT_START -> nextStart.mayReject(write);

@@ -27,23 +27,30 @@ public record StartAfterWrite(ValueRules values) {
 
     /** May block. */
     void check(Write write, Basis basis) {
-        Transaction transaction = write.transaction();
-        if (!mayReject(write) || !(basis.preview(transaction) instanceof Outcome.Applied outcome)) {
-            return;
-        }
-        List<Change> changes = new ArrayList<>(outcome.succeeded() ? transaction.changes() : transaction.otherwise());
-        changes.addAll(write.internal());
-        boolean isTemporary = write.schedule().until() != null;
-        ClearState state = basis.clear();
-        List<Violation> problems = problems(changes, isTemporary, state);
-        if (problems.isEmpty() || (write.target() instanceof Target.OpenProposal proposal
-                && isProposedRollback(proposal.revision(), changes, isTemporary, state))) {
+        List<Violation> problems = write.kind() == Write.Kind.UNDO && Undo.restoresState(write, basis) ? List.of()
+                : problems(write, basis);
+        if (problems.isEmpty()) {
             return;
         }
         // A follower may be in wrong hands, so it does not learn what the application declares.
         throw new Refused(write.origin() != Write.Origin.FOLLOWER ? problems
                 : problems.stream().map(it -> new Violation(it.name(),
                         "would keep the application of the members from starting after this write")).distinct().toList());
+    }
+
+    /** May block. */
+    List<Violation> problems(Write write, Basis basis) {
+        Transaction transaction = write.transaction();
+        if (!mayReject(write) || !(basis.preview(transaction) instanceof Outcome.Applied outcome)) {
+            return List.of();
+        }
+        List<Change> changes = new ArrayList<>(outcome.succeeded() ? transaction.changes() : transaction.otherwise());
+        changes.addAll(write.internal());
+        boolean isTemporary = write.schedule().until() != null;
+        ClearState state = basis.clear();
+        List<Violation> problems = problems(changes, isTemporary, state);
+        return !problems.isEmpty() && write.target() instanceof Target.OpenProposal proposal
+                && isProposedRollback(proposal.revision(), changes, isTemporary, state) ? List.of() : problems;
     }
 
     /** A proposal does not store its kind. If it broke this rule when it was made, it is a rollback: others were rejected. */

@@ -1,6 +1,8 @@
 package io.quarkiverse.raftconfig.write;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -8,9 +10,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.state.ClearState;
 import io.quarkiverse.raftconfig.state.Transaction;
+import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.state.Transaction.Compare;
 
 /** Recognizes an undo. The APIs have no operation for it: the console and other clients send a transaction. */
@@ -27,6 +31,26 @@ final class Undo {
     /** Whether the write of a follower is a rollback or an undo. The application of the member makes no exception for it. */
     static boolean goesBack(Write write, Basis basis) {
         return write.kind() == Write.Kind.ROLLBACK || (mayBeOne(write) && isUndo(write.transaction(), basis.clear()));
+    }
+
+    /**
+     * Whether {@code write} is an undo after which all properties have the values that they had before the undone revision.
+     * With
+     * later changes, it produces a state that never existed.
+     */
+    static boolean restoresState(Write write, Basis basis) {
+        if (!mayBeOne(write)) {
+            return false;
+        }
+        ClearState state = basis.clear();
+        if (!isUndo(write.transaction(), state)) {
+            return false;
+        }
+        List<Change> changes = write.transaction().changes();
+        long before = Objects.requireNonNull(lastRevisionOf(changes.get(0).name(), state)).revision() - 1;
+        Set<String> undone = changes.stream().map(Change::name).collect(Collectors.toSet());
+        return state.reaches(before)
+                && state.diff(before, state.revision(), "").stream().map(PropertyChange::name).allMatch(undone::contains);
     }
 
     private static boolean mayBeOne(Write write) {

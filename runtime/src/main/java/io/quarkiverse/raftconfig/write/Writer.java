@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
@@ -87,7 +88,7 @@ public final class Writer {
             Attempt attempt = new Attempt(write, calls);
             Uni<Written> result = Audit
                     .of(attempt, Uni.createFrom().completionStage(() -> steps(attempt)).emitOn(answers.get()))
-                    .map(written -> written.with(attempt.verdicts))
+                    .map(written -> written.with(attempt.verdicts, attempt.startProblems))
                     .onFailure().transform(failure -> rules.explained(failure, attempt.write));
             TrialBeforeWrite trial = write.trial();
             return trial == null ? result : result.onCancellation().invoke(trial::takeBack);
@@ -186,7 +187,22 @@ public final class Writer {
                 : ask(write, basis, attempt.deadline).thenAccept(verdicts -> {
                     attempt.judged(verdicts);
                     apply(attempt, basis, Rule.Stage.AFTER_VERDICTS);
-                });
+                }).thenAcceptBoth(startProblems(write, basis, attempt.deadline),
+                        (accepted, problems) -> attempt.startProblems = problems);
+    }
+
+    /** A return to an earlier state is allowed even if it prevents a start. Then the HTTP response has a warning. */
+    private CompletableFuture<List<Violation>> startProblems(Write write, Basis basis, Deadline deadline) {
+        if (write.origin() != Write.Origin.HTTP || (write.kind() != Write.Kind.ROLLBACK && !Undo.restoresState(write, basis))) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        CompletableFuture<Verdicts> ofOthers = calls.askingOthers(
+                () -> Inquiries.of(Inquiry.Topic.NEXT_START, write, basis, secrets.namesIn(write, basis)), false, true,
+                deadline);
+        List<Violation> own = new StartAfterWrite(allowed.values()).problems(write, basis);
+        return ofOthers.handle((verdicts, failure) -> failure != null && failure.getCause() instanceof Refused refused
+                ? Stream.concat(own.stream(), refused.violations().stream()).toList()
+                : own);
     }
 
     private CompletableFuture<Verdicts> ask(Write write, Basis basis, Deadline deadline) {

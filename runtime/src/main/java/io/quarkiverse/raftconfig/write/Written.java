@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.Proposal;
@@ -19,29 +20,30 @@ import io.quarkiverse.raftconfig.state.Proposal;
  * @param rolledBack the changes of a rollback; null for other writes, and if the history no longer shows them
  * @param cancelled the plans that the write has ended
  * @param verdicts of the other applications
+ * @param startProblems why applications could not start in the state that a rollback or an undo restores
  */
 public record Written(Outcome outcome, @Nullable Proposal proposal, @Nullable List<PropertyChange> rolledBack,
-        List<PlannedChange> cancelled, Verdicts verdicts) {
+        List<PlannedChange> cancelled, Verdicts verdicts, List<Violation> startProblems) {
 
     static Written of(Outcome outcome) {
-        return new Written(outcome, null, null, List.of(), Verdicts.NOT_ASKED);
+        return new Written(outcome, null, null, List.of(), Verdicts.NOT_ASKED, List.of());
     }
 
     static Written of(Proposal proposal, boolean repeated) {
         return new Written(new Outcome.Applied(proposal.revision(), true, List.of(), repeated), proposal, null, List.of(),
-                Verdicts.NOT_ASKED);
+                Verdicts.NOT_ASKED, List.of());
     }
 
     static Written of(Outcome.RolledBack outcome, @Nullable List<PropertyChange> changes) {
-        return new Written(outcome, null, changes, List.of(), Verdicts.NOT_ASKED);
+        return new Written(outcome, null, changes, List.of(), Verdicts.NOT_ASKED, List.of());
     }
 
     Written cancelling(List<PlannedChange> plans) {
-        return new Written(outcome, proposal, rolledBack, plans, verdicts);
+        return new Written(outcome, proposal, rolledBack, plans, verdicts, startProblems);
     }
 
-    Written with(Verdicts received) {
-        return new Written(outcome, proposal, rolledBack, cancelled, received);
+    Written with(Verdicts received, List<Violation> problems) {
+        return new Written(outcome, proposal, rolledBack, cancelled, received, problems);
     }
 
     /** Of the properties that it has changed, as far as they are still known. */

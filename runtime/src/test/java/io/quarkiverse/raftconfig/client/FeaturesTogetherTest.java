@@ -314,9 +314,17 @@ class FeaturesTogetherTest {
                 .write(Write.of(Write.Origin.HTTP, Write.Kind.APPROVAL, new Transaction("ben", null, null, List.of()), TIMEOUT)
                         .about(new Target.OpenProposal(proposal.revision())))
                 .await().indefinitely();
-        store.put("fee", "6");
 
-        assertThat(undoCreation("name").succeeded()).isTrue();
+        assertThat(store.transact(Comparison.when("name", Expectation.present()).and("fee", Expectation.present())
+                .then(Changes.none().remove("name").remove("fee"))).succeeded()).isTrue();
+    }
+
+    @Test
+    void anUndoIntoAStateThatNeverExistedMustNotPreventTheStart() {
+        write(Write.Origin.JAVA, null, null, null, put("label", "A"), put("name", "Cups"));
+        store.put("label", "B");
+
+        assertThatThrownBy(() -> undoCreation("name")).isInstanceOf(Refused.class);
     }
 
     private WriteResult undoCreation(String name) {

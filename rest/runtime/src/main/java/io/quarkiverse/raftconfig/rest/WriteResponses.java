@@ -142,6 +142,8 @@ final class WriteResponses {
     Uni<ResponseBuilder> response(WriteRequest request, Written written, int status, long revision, ObjectNode view) {
         EffectViews.addIfAny(view, "unchecked", written.verdicts().unchecked());
         EffectViews.addIfAny(view, "partlyChecked", written.verdicts().partlyChecked());
+        written.startProblems().forEach(problem -> view.withArray("startProblems").addObject().put("name", problem.name())
+                .put("message", problem.message()));
         if (!written.cancelled().isEmpty()) {
             ArrayNode list = view.putArray("cancelled");
             written.cancelled().forEach(it -> list.add(Views.planned(it, names)));

@@ -49,12 +49,27 @@ class JudgedWritesTest {
     }
 
     @Test
-    void aRollbackNeedsNoCheckOfTheNextStart() {
+    void aRollbackThatPreventsTheStartIsMadeWithAWarning() {
         startOrders();
-
         assertRejected(delete(REGION), "application orders");
-        assertThat(installation.json(member, post("rollbacks", "{\"toRevision\": 0}")).at("/changes/0/type").asText())
-                .isEqualTo("REMOVE");
+
+        JsonNode response = installation.json(member, post("rollbacks", "{\"toRevision\": 0}"));
+
+        assertThat(response.at("/changes/0/type").asText()).isEqualTo("REMOVE");
+        assertThat(response.at("/startProblems/0/message").asText()).contains("application orders", "orders#region");
+    }
+
+    @Test
+    void onlyAnUndoThatRestoresAnEarlierStateMayPreventTheStart() {
+        startOrders();
+        String undo = """
+                {"compare": [{"name": "%orders.region", "value": "1"}], "success": [{"name": "%orders.region", "value": null}]}""";
+        assertThat(installation.json(member, post("transactions", undo).query("dryRun", "true")).get("startProblems"))
+                .hasSize(1);
+
+        installation.json(member, put("%orders.shop.limit", "5"));
+
+        assertRejected(post("transactions", undo), "application orders", "orders#region");
     }
 
     @Test

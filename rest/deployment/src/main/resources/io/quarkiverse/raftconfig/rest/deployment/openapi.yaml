@@ -2262,6 +2262,18 @@ components:
         The other applications that read the properties, but could not check the new values, or have no running instance. Missing if all
         have checked them. `unknown` stands for a node that starts, or has an earlier version.
       items: {type: string}
+    RaftConfigStartProblems:
+      type: array
+      description: >-
+        Why an application could no longer start in the state that a rollback or an undo restores. The write is made anyway. Missing if
+        no problem was found, and for a retry. A follower checks only its own application.
+      items: {$ref: '#/components/schemas/RaftConfigStartProblem'}
+    RaftConfigStartProblem:
+      type: object
+      required: [name, message]
+      properties:
+        name: {type: string, description: The name of the property.}
+        message: {type: string, description: What is wrong with it.}
     RaftConfigPartlyChecked:
       type: array
       description: >-
@@ -2419,6 +2431,7 @@ components:
         proposal: {$ref: '#/components/schemas/RaftConfigProposal'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
         partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
+        startProblems: {$ref: '#/components/schemas/RaftConfigStartProblems'}
         dryRun: {type: boolean, description: '`true` if its removal was only checked, otherwise missing.'}
     RaftConfigProposal:
       type: object
@@ -2872,6 +2885,7 @@ components:
           items: {$ref: '#/components/schemas/RaftConfigChange'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
         partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
+        startProblems: {$ref: '#/components/schemas/RaftConfigStartProblems'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
@@ -2944,6 +2958,7 @@ components:
         cancelled: {$ref: '#/components/schemas/RaftConfigCancelled'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
         partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
+        startProblems: {$ref: '#/components/schemas/RaftConfigStartProblems'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}
