@@ -265,3 +265,23 @@ tests:
             exp_annotations:
               summary: a can't use 1 new values, and keeps the earlier ones
               description: The log has their names (RAFTCFG05301, RAFTCFG05307). Correct the values, or roll back.
+
+  - name: a proposal that waits
+    interval: 1m
+    input_series:
+      - series: raft_config_proposals_waiting{job="store", instance="a"}
+        values: "0 1x5 0x5"
+      - series: raft_config_proposals_waiting{job="orders", instance="b"}
+        values: "0 1x5 0x5"
+      - series: raft_config_leading{job="store", instance="a"}
+        values: "1x12"
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: RaftConfigProposalWaits
+        exp_alerts:
+          - exp_labels: {severity: info, job: store}
+            exp_annotations:
+              summary: "Proposals that wait for an approval in store: 1"
+              description: Approve or reject them in the console. GET /proposals lists them.
+      - eval_time: 10m
+        alertname: RaftConfigProposalWaits

@@ -104,3 +104,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} uses old values of {{ $value }} properties until it restarts"
           description: GET /nodes/{id}/effective has their names in restartPending. Restart the instance, or roll back.
+      - alert: RaftConfigProposalWaits
+        # Every node has the gauge. The leader's gives one alert for the store.
+        expr: max by (namespace, job) (raft_config_proposals_waiting and raft_config_leading == 1) > 0
+        for: 2m
+        labels:
+          severity: info
+        annotations:
+          summary: "Proposals that wait for an approval in {{ $labels.job }}: {{ $value }}"
+          description: Approve or reject them in the console. GET /proposals lists them.

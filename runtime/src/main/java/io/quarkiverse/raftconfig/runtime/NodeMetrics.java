@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.ports.NodeStatus;
 import io.quarkiverse.raftconfig.ports.WorkTimes;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.StoreLimits;
+import io.quarkiverse.raftconfig.state.VisibleState;
 import io.quarkiverse.raftconfig.wire.tls.FileCredentials;
 import io.quarkus.runtime.metrics.MetricsFactory;
 
@@ -67,6 +68,10 @@ record NodeMetrics(RunningNode node, MetricsFactory factory, Map<String, Metrics
                 () -> node.application().parts().stale().size());
         gauge("restart.pending", "The properties of which this instance uses an older value until it restarts",
                 () -> node.application().oldValues().find(name -> true).size());
+        gauge("proposals.waiting", "The proposals that wait for an approval, without outdated ones", () -> {
+            VisibleState state = node.node().state().visible();
+            return state.proposals().stream().filter(state::holds).count();
+        });
         FileCredentials certificates = node.certificates();
         if (certificates != null) {
             builder("certificate.remaining", "The time until the first certificate of this node expires").unit("days")
