@@ -13,6 +13,8 @@ import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 
 /** Runs the operation of a request, and responds with its result or failure. */
 final class Responder {
@@ -36,13 +38,20 @@ final class Responder {
      */
     Uni<Response> respond(Call call, Function<Call, Uni<ResponseBuilder>> operation) {
         boolean isStranger = !Caller.of(call).rights().have(Right.READ);
-        return Uni.createFrom().deferred(() -> operation.apply(call))
+        return onEventLoop(Uni.createFrom().deferred(() -> operation.apply(call)))
                 .map(it -> isStranger ? Responses.withoutHeaders(it) : responses.withHeaders(it))
                 .onFailure().recoverWithItem(failure -> {
                     Problem problem = problemOf(failure);
                     return isStranger ? Responses.withoutHeaders(problem.response()) : responses.of(problem);
                 })
                 .flatMap(response -> TrialReport.finish(call.context(), response));
+    }
+
+    /** The filters of the application may have run on a worker thread. Operations expect the event loop of the request. */
+    private static <T> Uni<T> onEventLoop(Uni<T> operation) {
+        Context request = Vertx.currentContext();
+        return request == null || Context.isOnEventLoopThread() ? operation
+                : operation.runSubscriptionOn(task -> request.runOnContext(ignored -> task.run()));
     }
 
     private static Problem problemOf(Throwable failure) {
