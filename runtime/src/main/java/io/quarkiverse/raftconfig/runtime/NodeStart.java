@@ -44,6 +44,7 @@ import io.quarkiverse.raftconfig.settings.Settings;
 import io.quarkiverse.raftconfig.settings.StartupValues;
 import io.quarkiverse.raftconfig.settings.TlsSettings;
 import io.quarkiverse.raftconfig.store.LastStart;
+import io.quarkiverse.raftconfig.store.MapDbLibrary;
 import io.quarkiverse.raftconfig.store.MapDbRaftStore;
 import io.quarkiverse.raftconfig.wire.HttpPeerTransport;
 import io.quarkiverse.raftconfig.wire.PeerKeys;
@@ -97,6 +98,9 @@ final class NodeStart {
     }
 
     private RunningNode startMember() {
+        if (MapDbLibrary.IS_MISSING) {
+            throw wrong("follow", MapDbLibrary.HOW_TO_ADD + ", or set " + key("follow") + " to follow a store.");
+        }
         DataDirectory directory = DataDirectory.of(settings.dataDir());
         cleanups.add(directory::release);
         RunningNode node;

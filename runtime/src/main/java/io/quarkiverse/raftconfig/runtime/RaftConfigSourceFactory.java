@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.source.NamesInterceptor;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.state.InternalNames;
+import io.quarkiverse.raftconfig.store.MapDbLibrary;
 import io.quarkus.runtime.ApplicationLifecycleManager;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigSourceContext;
@@ -52,7 +53,9 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         // A failed start in dev mode may have left a node, which still uses the directory and the port.
         RaftConfigHolder.stop();
         if (ApplicationLifecycleManager.isAppCDSGeneration()) {
-            rehearse();
+            if (!MapDbLibrary.IS_MISSING) {
+                rehearse();
+            }
             return List.of();
         }
         LaunchMode launchMode = isTrue(context, INTEGRATION_TEST, false) ? LaunchMode.TEST : LaunchMode.current();

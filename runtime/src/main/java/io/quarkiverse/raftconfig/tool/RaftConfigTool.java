@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.codec.SharedSecret;
 import io.quarkiverse.raftconfig.ports.StoreDamagedException;
+import io.quarkiverse.raftconfig.store.MapDbLibrary;
 import io.quarkiverse.raftconfig.store.OfflineStore;
 import io.quarkiverse.raftconfig.tool.Arguments.WrongException;
 import io.quarkiverse.raftconfig.wire.tls.FollowToken;
@@ -68,7 +69,10 @@ public final class RaftConfigTool {
                 return DONE;
             }
             Arguments arguments = Arguments.of(args);
-            if (arguments.command() == Arguments.Command.VERIFY) {
+            if (MapDbLibrary.IS_MISSING) {
+                err.println(MapDbLibrary.HOW_TO_ADD + ", or use the tool of a member.");
+                return UNUSABLE;
+            } else if (arguments.command() == Arguments.Command.VERIFY) {
                 verify(arguments, out);
             } else {
                 Recover.run(arguments, Instant.now(), out);
