@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -59,11 +60,15 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
 
     public NameRules nameRules(DeclaredNames declared) {
         RaftConfigSettings.Names names = mapping.names();
+        List<String> listed = names.secretNames().orElse(List.of());
+        List<String> secret = listed.stream().filter(glob -> !glob.startsWith("!")).toList();
+        Predicate<String> plain = NameRules
+                .matching(listed.stream().filter(glob -> glob.startsWith("!")).map(glob -> glob.substring(1)).toList());
         return new NameRules(names.protectedNames().orElse(null),
-                names.secretNames().map(NameRules::matching).orElse(NameRules.SECRET),
+                secret.isEmpty() ? NameRules.SECRET : NameRules.matching(secret).and(plain.negate()),
                 RestrictedNames.of(names.triedNames().orElse(List.of()), names.applicationTrial().orElse(List.of())),
                 RestrictedNames.of(names.approvedNames().orElse(List.of()), names.applicationApproval().orElse(List.of())),
-                declared);
+                new DeclaredNames(declared.plain().or(plain), declared.secret(), declared.settings()));
     }
 
     /** By setting, the first glob with a profile in each list that ignores profiles. */

@@ -42,6 +42,16 @@ class ApplicationListsTest {
         assertThat(rules("names.application-approval", "%orders.*,%billing.payments.*").needsApproval(name)).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = { "!flags.*", "*token*,!flags.*" })
+    void aStoreCanTreatTheFlagsOfAllApplicationsAsNotSecret(String list) {
+        NameRules rules = rules("names.secret", list);
+
+        assertThat(List.of("flags.api-token", "%orders.flags.api-token", "%until+600000ms--orders.flags.api-token"))
+                .noneMatch(rules::isSecret);
+        assertThat(rules.isSecret("%orders.bank.token")).isTrue();
+    }
+
     @Test
     void theListsForAllApplicationsStillIgnoreProfiles() {
         NameRules rules = rules(Map.of("names.approval", "%orders.payments.*", "names.application-approval", "%orders.fee"));

@@ -31,6 +31,7 @@ class FlagsIT {
 
     @BeforeAll
     void start() {
+        shop.set("quarkus.raft-config.names.secret", "!flags.open-*");
         cluster.start();
         // No instance runs that could reject this one.
         write("broken", "120%");
@@ -84,6 +85,7 @@ class FlagsIT {
 
         assertThat(reply.status()).as(reply.body()).isEqualTo(422);
         assertThat(reply.body()).contains("targeting.if[1] is not one of the variants");
+        assertThat(put("open-api-token", "120%").status()).isEqualTo(422);
     }
 
     @Test
