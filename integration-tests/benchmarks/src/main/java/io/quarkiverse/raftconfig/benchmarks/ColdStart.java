@@ -48,7 +48,7 @@ final class ColdStart {
         }
     }
 
-    /** Only the first writes and those of many writers, in half a minute. A JVM is still compiling at the end. */
+    /** Only the first writes, those of many writers, and reads, in half a minute. A JVM is still compiling at the end. */
     void measureBriefly(Subject subject) {
         ProcessHandle leader = subject.process(subject.leader());
         try (HttpLoad toLeader = toLeader(subject)) {
@@ -58,6 +58,10 @@ final class ColdStart {
             }
             print(subject,
                     "seconds 15 to 25: " + Writers.run(Subject.CONNECTIONS, WINDOW.dividedBy(2), WINDOW, toLeader::write));
+        }
+        try (HttpLoad reads = new HttpLoad(Subject.CONNECTIONS, List.of(subject.httpPort(subject.leader())), subject.read())) {
+            print(subject, "linearizable reads: "
+                    + Writers.run(Subject.CONNECTIONS, WINDOW.dividedBy(5), WINDOW.dividedBy(2), reads::write));
         }
     }
 

@@ -94,6 +94,11 @@ final class Etcd implements Subject {
     }
 
     @Override
+    public HttpLoad.Request read() {
+        return (client, port, name, value) -> post(client, port, "/v3/kv/range", new JsonObject().put("key", base64(name)));
+    }
+
+    @Override
     public void stop(int node) {
         processes.get(node).destroy();
         awaitEnd(processes.get(node));
@@ -143,8 +148,11 @@ final class Etcd implements Subject {
     }
 
     private static CompletionStage<?> put(HttpClient client, int port, String name, String value) {
-        JsonObject body = new JsonObject().put("key", base64(name)).put("value", base64(value));
-        return client.request(HttpMethod.POST, port, "127.0.0.1", "/v3/kv/put")
+        return post(client, port, "/v3/kv/put", new JsonObject().put("key", base64(name)).put("value", base64(value)));
+    }
+
+    private static CompletionStage<?> post(HttpClient client, int port, String path, JsonObject body) {
+        return client.request(HttpMethod.POST, port, "127.0.0.1", path)
                 .compose(request -> request.putHeader("Content-Type", "application/json").send(body.encode()))
                 .compose(HttpLoad::acknowledged).toCompletionStage();
     }

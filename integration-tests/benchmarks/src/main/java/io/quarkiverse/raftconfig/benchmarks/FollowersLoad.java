@@ -18,7 +18,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
-import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.node.feed.FollowerNode;
 import io.vertx.core.buffer.Buffer;
@@ -76,7 +75,7 @@ final class FollowersLoad {
             List<Stretch> stretches = new ArrayList<>();
             try (PacedWrites writes = PacedWrites.start(CHANGES_PER_SECOND, 3,
                     (writer, name, value) -> write(load, writer, name, value, 2))) {
-                Load.pause(calm); // Until what matters is compiled.
+                stretches.add(whileNew(calm, count));
                 stretches.add(calm(calm, count));
                 stretches.add(kills(count));
                 out.println(writes.failed() + " writes failed meanwhile");
@@ -95,16 +94,12 @@ final class FollowersLoad {
     }
 
     private void startMembers() {
-        List<Integer> ports = Ports.free(cluster.replicas().size());
-        for (int i = 0; i < ports.size(); i++) {
-            Replica member = cluster.replicas().get(i);
-            member.set("quarkus.raft-config.followers.host", "127.0.0.1");
-            member.set("quarkus.raft-config.followers.port", Integer.toString(ports.get(i)));
+        for (Replica member : cluster.replicas()) {
             member.set("quarkus.raft-config.followers.max", Integer.toString(ManyFollowers.SERVED_MAX));
             member.set("quarkus.raft-config.startup.timeout", TIMEOUT.toSeconds() + "s");
             // What the followers show is compared with all of it.
             member.set("quarkus.raft-config.history.revisions", "100000");
-            addresses.add("127.0.0.1:" + ports.get(i));
+            addresses.add(Load.serveFollowers(member));
         }
         cluster.replicas().forEach(Replica::start);
         cluster.replicas().forEach(it -> it.awaitReady(TIMEOUT));
@@ -119,6 +114,14 @@ final class FollowersLoad {
                 })
                 .exceptionallyCompose(failure -> retries == 0 ? CompletableFuture.failedFuture(failure)
                         : write(load, writer + 1, name, value, retries - 1));
+    }
+
+    /** While the JVMs compile. */
+    private Stretch whileNew(Duration duration, int count) {
+        List<CpuMeter> followers = alive.stream().map(it -> new CpuMeter(it.handle())).toList();
+        long from = Shown.nowMicros();
+        Load.pause(duration);
+        return new Stretch("new JVMs", from, Shown.nowMicros(), share(followers, count));
     }
 
     private Stretch calm(Duration duration, int count) throws IOException {

@@ -20,7 +20,7 @@ final class HttpLoad implements AutoCloseable {
     private final List<Integer> ports;
     private final Request request;
 
-    /** How a store takes a write. */
+    /** How a store takes a write or a read. */
     interface Request {
         CompletionStage<?> send(HttpClient client, int port, String name, String value);
     }
@@ -55,6 +55,11 @@ final class HttpLoad implements AutoCloseable {
                 .compose(request -> request.putHeader("Content-Type", "text/plain").send(value))
                 .compose(HttpLoad::acknowledged)
                 .toCompletionStage();
+    }
+
+    static CompletionStage<?> get(HttpClient client, int port, String name) {
+        return client.request(HttpMethod.GET, port, "127.0.0.1", "/raft-config/v1/properties/" + name)
+                .compose(request -> request.send().compose(HttpLoad::acknowledged)).toCompletionStage();
     }
 
     static Future<?> acknowledged(HttpClientResponse response) {

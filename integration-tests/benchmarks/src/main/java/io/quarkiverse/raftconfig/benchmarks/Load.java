@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
@@ -19,7 +20,9 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
+import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
+import io.quarkiverse.raftconfig.wire.tls.FollowToken;
 
 /**
  * Figures of a whole cluster of three. See {@code docs/performance.md} for what they were, and how to run it.
@@ -43,7 +46,8 @@ public final class Load {
 
     /** @param args a command and its options; run from the root of the project */
     public static void main(String[] args) throws Exception {
-        String command = args.length == 0 || List.of(args).equals(List.of("start-up")) ? "" : args[0];
+        String command = args.length == 0 || (args.length == 1 && List.of("start-up", "follower-start").contains(args[0])) ? ""
+                : args[0];
         Load load = new Load();
         switch (command) {
             case "in-process" -> load.inProcess(seconds(args, 10));
@@ -52,8 +56,9 @@ public final class Load {
             case "restarts" -> load.restarts(number(args, 20));
             case "fail-over" -> load.failOver(number(args, 30));
             case "idle" -> load.idle(seconds(args, 30));
-            case "start-up" -> new StartUp(DIRECTORY, JVM, load.out)
-                    .compare(Stream.of(args).skip(1).map(Path::of).toList());
+            case "start-up" -> new StartUp(DIRECTORY, JVM, Map.of(), load.out).compare(apps(args));
+            case "follower-start" -> load.followerStart(apps(args));
+            case "applications" -> load.applications(number(args, 200));
             case "footprint" -> load.footprint(number(args, 1_000_000));
             case "followers" -> load.followers(number(args, 200), args.length < 3 ? 5 : Integer.parseInt(args[2]));
             case "cold" -> load.cold(seconds(args, 10));
@@ -70,10 +75,12 @@ public final class Load {
                                        Load fail-over [kills]          from kill -9 of the leader to the next acknowledged write
                                        Load idle [seconds]             CPU of each of three replicas when nothing happens
                                        Load start-up <app> <app> ...   what jars or executables need to start, compared with the first
+                                       Load follower-start <app> ...   the same, as followers with a token
+                                       Load applications [count]       writes to a store with so many applications, and five followers of each
                                        Load footprint [writes]         disk and memory of three replicas while so much is written
                                        Load followers [followers] [processes]  changes on their way to many followers, also while nodes are killed
                                        Load cold [seconds]             writes to replicas that have just started, restart and are killed, and to etcd
-                                       Load in-turns [rounds]          short runs of writes, alternating with etcd
+                                       Load in-turns [rounds]          short runs of writes and reads, alternating with etcd
                                        Load watch [seconds] [watches]  from acknowledgement to event, with so many watches on one replica
                                        Load catch-up [rounds] [bytes]  writes while a follower is caught up by a snapshot, with values of up to so many bytes""");
                 System.exit(2);
@@ -88,6 +95,10 @@ public final class Load {
             System.exit(2);
         }
         return number;
+    }
+
+    private static List<Path> apps(String[] args) {
+        return Stream.of(args).skip(1).map(Path::of).toList();
     }
 
     private static Duration seconds(String[] args, int otherwise) {
@@ -272,6 +283,34 @@ public final class Load {
             Path shown = Files.createDirectories(DIRECTORY.resolve("followers/shown"));
             new FollowersLoad(cluster, shown, out).measure(processes, count / processes, Duration.ofSeconds(20));
         }
+    }
+
+    private void followerStart(List<Path> apps) throws IOException {
+        try (Cluster cluster = Cluster.of(APP.toAbsolutePath(), DIRECTORY.resolve("follower-start").toAbsolutePath(),
+                Cluster.SMALL_JVM, 1)) {
+            Replica member = cluster.replicas().get(0);
+            String address = serveFollowers(member);
+            cluster.start();
+            StartUp.fill(member);
+            String token = FollowToken.of(member.setting("quarkus.raft-config.peer.secret")).text();
+            new StartUp(DIRECTORY, JVM,
+                    Map.of("quarkus.raft-config.follow", address, "quarkus.raft-config.follow-token", token), out)
+                    .compare(apps);
+        }
+    }
+
+    private void applications(int count) {
+        try (Cluster cluster = cluster("applications")) {
+            new ApplicationsLoad(cluster, out).measure(count);
+        }
+    }
+
+    /** Gives {@code member} a port for followers, and returns its address. */
+    static String serveFollowers(Replica member) {
+        int port = Ports.free(1).get(0);
+        member.set("quarkus.raft-config.followers.host", "127.0.0.1");
+        member.set("quarkus.raft-config.followers.port", Integer.toString(port));
+        return "127.0.0.1:" + port;
     }
 
     /** @param warmUp with 64 writers, before their writes are counted */

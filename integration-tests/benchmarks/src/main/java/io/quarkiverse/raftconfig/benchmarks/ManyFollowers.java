@@ -103,13 +103,14 @@ final class ManyFollowers {
     /** Returns when all of them have a state. */
     List<FollowerNode> start(int first, int count) {
         for (int number = first; number < first + count; number++) {
-            nodes.add(start(number, number % PER_SERVING == 0));
+            start(number, number % PER_SERVING == 0);
         }
         nodes.forEach(it -> it.firstState().toCompletableFuture().join());
         return nodes;
     }
 
-    private FollowerNode start(int number, boolean serves) {
+    /** Does not wait for its state. */
+    FollowerNode start(int number, boolean serves) {
         NodeId id = new NodeId("follower-" + number);
         TcpFeedTransport transport = new TcpFeedTransport(loop, FeedSettings.of("127.0.0.1", 0, SERVED_MAX),
                 new PeerSecurity(SecretCredentials.withFollowers(secret, null, id), false), id);
@@ -125,6 +126,7 @@ final class ManyFollowers {
             }
         });
         node.start(null, addresses, serves ? "127.0.0.1" : null, random);
+        nodes.add(node);
         return node;
     }
 

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.it.cluster.LoadedClasses;
 import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
-/** What packaged applications need until they are ready, each started in turn with the others, as a cluster of one. */
+/** What packaged applications need until they are ready, each started in turn with the others. */
 final class StartUp {
     private static final int RUNS = 8;
     private static final int PROPERTIES = 500;
@@ -28,6 +28,7 @@ final class StartUp {
 
     private final Path directory;
     private final List<String> jvm;
+    private final Map<String, String> following;
     private final PrintStream out;
     /** Each application keeps its data from start to start. */
     private final Map<Path, Path> homes = new HashMap<>();
@@ -36,7 +37,9 @@ final class StartUp {
     private record Start(double seconds, double cpuSeconds, double residentMegabytes, double heapMegabytes) {
     }
 
-    StartUp(Path directory, List<String> jvm, PrintStream out) {
+    /** @param following the settings of a follower; empty for a cluster of one */
+    StartUp(Path directory, List<String> jvm, Map<String, String> following, PrintStream out) {
+        this.following = following;
         this.directory = directory;
         this.jvm = jvm;
         this.out = out;
@@ -84,15 +87,19 @@ final class StartUp {
         Path home = Objects.requireNonNull(homes.get(app));
         int port = Ports.free(1).get(0);
         try (var replica = new Replica("a", port, home, app.toAbsolutePath(), options, settings(port))) {
+            following.forEach(replica::set);
+            if (!following.isEmpty()) {
+                replica.unset("quarkus.raft-config.data-dir");
+            }
             long begun = System.nanoTime();
             replica.start();
             replica.awaitReady(Cluster.START_TIMEOUT);
             double seconds = (System.nanoTime() - begun) / 1e9;
             double cpuSeconds = replica.handle().info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
             double residentMegabytes = Gauge.residentBytes(replica.handle()) / 1e6;
-            if (isFirst) {
+            if (isFirst && following.isEmpty()) {
                 // An application without the HTTP API rejects these writes, and has no data.
-                IntStream.range(0, PROPERTIES).forEach(it -> replica.put("load." + it, "x".repeat(100)));
+                fill(replica);
             }
             if (Replica.isExecutable(app)) {
                 return new Start(seconds, cpuSeconds, residentMegabytes, Double.NaN);
@@ -101,6 +108,10 @@ final class StartUp {
                 return new Start(seconds, cpuSeconds, residentMegabytes, gauge.liveHeapBytes() / 1e6);
             }
         }
+    }
+
+    static void fill(Replica replica) {
+        IntStream.range(0, PROPERTIES).forEach(it -> replica.put("load." + it, "x".repeat(100)));
     }
 
     /** Without the extension, the shop needs an address for payments. Nobody pays here. */

@@ -21,6 +21,9 @@ interface Subject extends AutoCloseable {
 
     HttpLoad.Request request();
 
+    /** A linearizable read, which ignores the value. */
+    HttpLoad.Request read();
+
     /** Stops it in order, and waits until its process has ended. */
     void stop(int node);
 
@@ -59,6 +62,11 @@ interface Subject extends AutoCloseable {
         @Override
         public HttpLoad.Request request() {
             return HttpLoad::put;
+        }
+
+        @Override
+        public HttpLoad.Request read() {
+            return (client, port, name, value) -> HttpLoad.get(client, port, name);
         }
 
         @Override

@@ -24,7 +24,7 @@ final class Writers {
     record Result(int writers, Duration duration, Percentiles acknowledged, int count, long failed) {
         @Override
         public String toString() {
-            return String.format(Locale.ROOT, "%4d writers   %8.0f writes/s   p50 %7s   p99 %7s   max %7s%s", writers,
+            return String.format(Locale.ROOT, "%4d clients   %8.0f a second   p50 %7s   p99 %7s   max %7s%s", writers,
                     count / (duration.toNanos() / 1e9), Percentiles.millis(acknowledged.at(50)),
                     Percentiles.millis(acknowledged.at(99)), Percentiles.millis(acknowledged.max()),
                     failed == 0 ? "" : "   " + failed + " failed");
