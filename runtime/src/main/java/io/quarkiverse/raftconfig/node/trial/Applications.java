@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.node.trial;
 
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -15,6 +14,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -27,6 +27,7 @@ import io.quarkiverse.raftconfig.follow.Inquiry;
 import io.quarkiverse.raftconfig.follow.Instances;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.ports.Loop;
 
 /**
@@ -118,13 +119,18 @@ public final class Applications {
         // In the store of one application, a profile that nobody has belongs to another environment.
         boolean reportsAbsent = !here.equals(Build.UNKNOWN)
                 && (followers.get() != Followers.NONE || here.profiles().contains(here.application()));
-        SortedSet<Build> builds = builds(isForFollower);
-        if (builds.isEmpty() && !reportsAbsent) {
+        if (!isForFollower && !reportsAbsent && announced().allMatch(build -> own != null && build.equals(here))) {
             return CompletableFuture.completedFuture(Checked.BY_NOBODY);
-        } else if (!here.equals(Build.UNKNOWN)) {
+        }
+        Inquiry asked = inquiry.get();
+        // A store has hundreds of builds, and most writes concern those of one application.
+        List<@Nullable String> profiles = asked.names().map(name -> Name.of(name).profile()).distinct().toList();
+        SortedSet<Build> builds = announced().filter(build -> profiles.stream().anyMatch(build::mayRead))
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (isForFollower || !here.equals(Build.UNKNOWN)) {
             builds.add(here);
         }
-        CheckRound round = new CheckRound(inquiry.get(), builds, here, isForFollower);
+        CheckRound round = new CheckRound(asked, builds, here, isForFollower);
         SortedMap<Build, CompletableFuture<Reply>> replies = ask(round,
                 Math.min(ANSWER_MILLIS_MAX, Math.max(1, timeoutMillis / 2)));
         return CompletableFuture.allOf(replies.values().toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
@@ -166,8 +172,7 @@ public final class Applications {
     /** Whether an application with another name than the one on this node has {@code profile}. */
     public boolean isProfileOfAnother(String profile) {
         String here = ownBuild().application();
-        return Stream.concat(followers.get().builds().stream(), ofMembers.values().stream().flatMap(Set::stream))
-                .anyMatch(build -> build.profiles().contains(profile) && !build.application().equals(here));
+        return announced().anyMatch(build -> build.profiles().contains(profile) && !build.application().equals(here));
     }
 
     /** The instance on this member, and those that follow it. Never fails. */
@@ -192,19 +197,12 @@ public final class Applications {
     }
 
     public SortedSet<Build> builds() {
-        return builds(true);
+        return Stream.concat(announced(), Stream.of(ownBuild())).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private SortedSet<Build> builds(boolean withOwn) {
-        NavigableSet<Build> builds = new TreeSet<>(followers.get().builds());
-        ofMembers.values().forEach(builds::addAll);
-        Application its = own;
-        if (withOwn) {
-            builds.add(its == null ? Build.UNKNOWN : its.build());
-        } else if (its != null) {
-            builds.remove(its.build());
-        }
-        return builds;
+    /** The builds on all other nodes. Some occur several times. */
+    private Stream<Build> announced() {
+        return Stream.concat(followers.get().builds().stream(), ofMembers.values().stream().flatMap(Set::stream));
     }
 
     private boolean isSilent(Build build) {

@@ -53,7 +53,7 @@ final class CheckRound {
     }
 
     /**
-     * @param builds all that run, with {@code own}
+     * @param builds at least those that may read one of the names, and {@code own}
      * @param own of this member; {@link Build#UNKNOWN} while its application starts
      * @param isForFollower as in {@link Applications#check}
      */
