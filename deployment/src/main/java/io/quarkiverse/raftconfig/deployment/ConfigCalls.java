@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jboss.jandex.AnnotationTarget;
@@ -39,8 +40,11 @@ final class ConfigCalls {
     private static final Set<String> LISTINGS = Set.of("getPropertyNames", "getMapKeys", "getMapIndexedKeys",
             "getIndexedProperties", "getIndexedPropertiesIndexes");
 
+    /** The owner of the texts in the code. No class has this name. */
+    private static final String TEXT = "\"";
+
     private final IndexView index;
-    /** By the internal name of a class, what each of its methods calls. A class literal counts as a call. */
+    /** By the internal name of a class, what each of its methods calls. A class literal or a text counts as a call. */
     private final Map<String, Map<Method, List<Method>>> calls = new HashMap<>();
 
     private record Method(String owner, String name, String descriptor) {
@@ -50,6 +54,10 @@ final class ConfigCalls {
 
         static Method ofLiteral(Type type) {
             return new Method(type.getInternalName(), "class", "");
+        }
+
+        static Method ofText(String text) {
+            return new Method(TEXT, text, "");
         }
     }
 
@@ -70,18 +78,37 @@ final class ConfigCalls {
                 .filter(it -> it.getValue().contains(literal)).map(Map.Entry::getKey), Set.of("getConfigMapping"));
     }
 
+    /**
+     * What some code can read from the configuration.
+     *
+     * @param methods that it calls, as {@code org.acme.Login#group()}
+     * @param texts its constants if it calls the configuration, because each may be a name; otherwise empty
+     */
+    record Reach(Set<String> methods, Set<String> texts) {
+    }
+
+    Reach reachOf(Stream<MethodInfo> code) {
+        Set<Method> called = reachedFrom(code.map(Method::of));
+        boolean readsByName = called.stream().anyMatch(method -> CONFIGS.contains(method.owner));
+        return new Reach(
+                called.stream().map(method -> method.owner.replace('/', '.') + "#" + method.name + "()")
+                        .collect(Collectors.toSet()),
+                called.stream().filter(method -> readsByName && method.owner.equals(TEXT)).map(Method::name)
+                        .collect(Collectors.toSet()));
+    }
+
     /** @param names of methods of the configuration */
     private boolean reaches(Stream<Method> callers, Set<String> names) {
+        return reachedFrom(callers).stream().anyMatch(method -> CONFIGS.contains(method.owner) && names.contains(method.name));
+    }
+
+    private Set<Method> reachedFrom(Stream<Method> callers) {
         Deque<Method> open = new ArrayDeque<>(callers.toList());
         Set<Method> seen = new HashSet<>(open);
         while (!open.isEmpty()) {
-            Method method = open.pop();
-            if (CONFIGS.contains(method.owner) && names.contains(method.name)) {
-                return true;
-            }
-            calledBy(method).filter(seen::add).forEach(open::add);
+            calledBy(open.pop()).filter(seen::add).forEach(open::add);
         }
-        return false;
+        return seen;
     }
 
     /** The methods that ArC calls to create the bean, and its {@code @Dependent} beans. */
@@ -156,6 +183,8 @@ final class ConfigCalls {
         public void visitLdcInsn(Object constant) {
             if (constant instanceof Type type && type.getSort() == Type.OBJECT) {
                 called.add(Method.ofLiteral(type));
+            } else if (constant instanceof String text) {
+                called.add(Method.ofText(text));
             }
         }
 

@@ -42,6 +42,7 @@ import io.quarkus.deployment.annotations.Consume;
 import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Produce;
 import io.quarkus.deployment.annotations.Record;
+import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.DevServicesAdditionalConfigBuildItem;
 import io.quarkus.deployment.builditem.FeatureBuildItem;
 import io.quarkus.deployment.builditem.RawCommandLineArgumentsBuildItem;
@@ -110,7 +111,9 @@ public final class RaftConfigProcessor {
     @Record(ExecutionTime.RUNTIME_INIT)
     @Produce(NodeCompleteBuildItem.class)
     @Consume(LoggingSetupBuildItem.class) // Replicated log levels come after those that Quarkus sets.
-    ShutdownListenerBuildItem configurationIsComplete(RaftConfigRecorder recorder, ValidationPhaseBuildItem beans) {
+    ShutdownListenerBuildItem configurationIsComplete(RaftConfigRecorder recorder, ValidationPhaseBuildItem beans,
+            CombinedIndexBuildItem index, SchemaBuildItem schema) {
+        recorder.loginReads(new LoginNames(index.getIndex(), beans.getContext().beans().collect(), schema.declarations).find());
         recorder.configurationIsComplete();
         LiveValueProcessor.livePoints(beans).forEach(it -> recorder.liveValue(it.value("name").asString(),
                 it.value("type").asString(), it.value("mapping").asBoolean(), it.value("defaultValue").asString()));

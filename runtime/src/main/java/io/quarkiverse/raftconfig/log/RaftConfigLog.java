@@ -489,6 +489,11 @@ public interface RaftConfigLog extends BasicLogger {
             + "quarkus.raft-config.names.protected, such as !sam.roles.")
     void referencesIgnored(String nodeId, String names);
 
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5390, value = "Node %s ignores these stored settings of TLS or SASL: %s. Deploy them with the application and "
+            + "delete the stored ones, or permit each name in quarkus.raft-config.names.protected.")
+    void securityOfLibrariesIgnored(String nodeId, String names);
+
     @LogMessage(level = Logger.Level.INFO)
     @Message(id = 5311, value = "%s: %s. Revision %d.")
     void wrote(String by, String what, long revision);

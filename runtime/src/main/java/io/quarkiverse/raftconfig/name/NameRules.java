@@ -62,6 +62,8 @@ public final class NameRules {
     private volatile RestrictedNames approved;
     /** The names to which settings of logging refer. */
     private volatile ListedNames logging = ListedNames.NONE;
+    /** The names that the beans of the application's login read, and those to which they refer. */
+    private volatile ListedNames login = ListedNames.NONE;
     private final DeclaredNames declared;
     /** By bare name, the setting that refers to it. */
     private final Map<String, String> references = new ConcurrentHashMap<>();
@@ -123,11 +125,20 @@ public final class NameRules {
         return isGuarded(name) && LogLevel.category(name) == null;
     }
 
-    /**
-     * Whether only administrators may change {@code name}: it is a log level that would be protected otherwise, or a setting of
-     * logging refers to it.
-     */
+    /** Whether only administrators may change {@code name}: it concerns logging, the login, or the library of an extension. */
     public boolean isForAdministrators(String name) {
+        String bare = Name.of(name).bare();
+        return isOfLogging(name) || (((isListed(login, name) && !isPermitted(bare))
+                || (SecuritySettings.isPassedToLibrary(bare) && !matches(opened, bare))) && !isGuarded(name));
+    }
+
+    /** From now on, only administrators may change these names, which the application's login reads. */
+    public synchronized void restrictLogin(Collection<String> globs) {
+        login = login.with(globs);
+    }
+
+    /** Whether {@code name} is a log level that would be protected otherwise, or a setting of logging refers to it. */
+    public boolean isOfLogging(String name) {
         return LogLevel.category(name) != null ? isGuarded(name)
                 : isListed(logging, name) && !isGuarded(name) && !isPermitted(Name.of(name).bare());
     }
@@ -153,7 +164,7 @@ public final class NameRules {
                 .noneMatch(it -> SecuritySettings.include(Name.of(it).withoutProfile()))) {
             return referringSetting(name) != null
                     || (!isPermitted(bare) && reached.stream().anyMatch(this::isProtectedOnRequest));
-        } else if (matches(SECURITY, bare)) {
+        } else if (matches(SECURITY, bare) || SecuritySettings.isSecurityOfLibrary(bare)) {
             return !isPermitted(bare);
         }
         return (matches(protectedNames, bare) && !matches(opened, bare)) || referringSetting(name) != null;
@@ -208,15 +219,16 @@ public final class NameRules {
         names.forEach(it -> references.putIfAbsent(Name.of(it).bare(), SecuritySettings.shown(setting)));
     }
 
-    /** The globs of {@code names.trial} and {@code names.approval}, and the names to which these settings refer. */
+    /** The globs of {@code names.trial}, {@code names.approval} and the login, and the names to which these settings refer. */
     public List<String> listed() {
-        return Stream.of(triedFirst, approved).flatMap(RestrictedNames::listed).toList();
+        return Stream.concat(Stream.of(triedFirst, approved).flatMap(RestrictedNames::listed), login.listed().stream())
+                .toList();
     }
 
     /** Whether changes of {@code setting} need a trial, an approval or an administrator, at least for one application. */
     public boolean isRestricted(String setting) {
         return Stream.of(triedFirst, approved).flatMap(it -> it.listsOfSetting(setting)).anyMatch(it -> isListed(it, setting))
-                || LoggingSettings.include(setting);
+                || LoggingSettings.include(setting) || isListed(login, setting);
     }
 
     /**
@@ -232,6 +244,9 @@ public final class NameRules {
         }
         if (LoggingSettings.include(setting)) {
             logging = logging.with(names);
+        }
+        if (isListed(login, setting)) {
+            restrictLogin(names);
         }
     }
 

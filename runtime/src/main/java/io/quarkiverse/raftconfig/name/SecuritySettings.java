@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.name;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The settings that decide who may do what, and whom the application trusts. A replicated value must not change them, directly
@@ -17,7 +18,12 @@ public final class SecuritySettings {
     /** What connections trust, and how they log in, whatever the extension. */
     private static final List<String> PARTS = List.of("key-store", "keystore", "trust-store", "truststore", "trust-all",
             "hostname-verif", "verify-host", "trust-certificate", "key-certificate", ".ssl.", ".tls", "sasl", "jaas",
-            "encryption-key");
+            "encryption-key", "security.protocol");
+    /** Extensions pass all properties with these prefixes to their libraries, as they do with {@code kafka.}. */
+    private static final List<String> LIBRARIES = List.of("kafka-streams.", "camel.", "pulsar.", "amqp-", "rabbitmq-", "otel.",
+            "resteasy.");
+    /** Of those libraries, in addition to {@link #PARTS}. */
+    private static final Pattern TLS = Pattern.compile("([.-]|use)(ssl|tls)|securityprotocol|security-protocol");
     /** Of REST clients, {@code client/mp-rest/url} is the application's own. */
     static final List<String> REST_CLIENTS = List.of("*/mp-rest/*store*", "*/mp-rest/*verif*", "*/mp-rest/tls*",
             "*/mp-rest/providers*", "*/mp-rest/proxy*");
@@ -37,8 +43,26 @@ public final class SecuritySettings {
                 || name.startsWith("kafka.")) {
             return isSecurityOfQuarkus(name);
         }
-        return name.startsWith(ROLES_ALLOWED) || (name.contains("/mp-rest/")
+        return name.startsWith(ROLES_ALLOWED) || isSecurityOfLibrary(name) || (name.contains("/mp-rest/")
                 && REST_CLIENT_GLOBS.stream().anyMatch(it -> it.matches(Name.of(name).bare())));
+    }
+
+    static boolean isPassedToLibrary(String name) {
+        for (String prefix : LIBRARIES) {
+            if (name.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** @param name without a profile */
+    public static boolean isSecurityOfLibrary(String name) {
+        if (!isPassedToLibrary(name)) {
+            return false;
+        }
+        String bare = Name.of(name).bare();
+        return isSecurityOfQuarkus(bare) || TLS.matcher(bare).find();
     }
 
     /** Without streams: a start asks for thousands of names, before any of this code is compiled. */

@@ -9,7 +9,9 @@ import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.core.Role;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.NameRules;
+import io.quarkiverse.raftconfig.name.SecuritySettings;
 import io.quarkiverse.raftconfig.schema.References;
 import io.quarkiverse.raftconfig.settings.PrefixNames;
 import io.quarkiverse.raftconfig.settings.SettingsReader;
@@ -74,6 +76,12 @@ record Configured(Booting booting, SmallRyeConfig config, ClassLoader classes, L
                 .map(name -> name + " by " + names.referringSetting(name)).collect(Collectors.joining(", "));
         if (!ignored.isEmpty()) {
             RaftConfigLog.LOG.referencesIgnored(booting.node().id(), ignored);
+        }
+        String ofLibraries = booting.node().node().state().visible().table().properties().keySet().stream()
+                .filter(name -> SecuritySettings.isSecurityOfLibrary(Name.of(name).withoutProfile()) && names.isProtected(name))
+                .collect(Collectors.joining(", "));
+        if (!ofLibraries.isEmpty()) {
+            RaftConfigLog.LOG.securityOfLibrariesIgnored(booting.node().id(), ofLibraries);
         }
     }
 

@@ -55,6 +55,11 @@ public class RaftConfigRecorder {
         ToolCommand.readFrom(commandLine);
     }
 
+    /** Recorded before {@link #configurationIsComplete}, which finds the names to which these refer. */
+    public void loginReads(List<String> globs) {
+        RaftConfigHolder.ifRunning(node -> node.nameRules().restrictLogin(globs));
+    }
+
     /** Recorded at run time init: from now on the application's configuration is complete. */
     public void configurationIsComplete() {
         // This thread has the right class loader. The thread that first uses a bean may have another one.

@@ -144,7 +144,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
                     + (prefixes.isEmpty() ? "none" : String.join(", ", prefixes))
                     + " (quarkus.raft-config.followers.write of the members)");
         } else if (names.isForAdministrators(name)) {
-            throw refused("followers can't change log levels, or properties to which settings of logging refer, such as "
+            throw refused("followers can't change log levels, or other properties that need an administrator, such as "
                     + shown + ". Change it through a member");
         }
     }

@@ -43,7 +43,7 @@ import io.quarkiverse.raftconfig.write.Writer;
 record FileChanges(List<Change> changes, List<Violation> skipped) {
     private static final String SECRET_OF_CHANGED_LIST = "is a secret without a value in the file, in a list that the file changes, so "
             + "it could end up in another element. Add its value to the file, or change single properties with PUT";
-    private static final String FOR_ADMINS = "needs the right admin: it is a log level, or a setting of logging refers to it";
+    private static final String FOR_ADMINS = "needs the right admin: it concerns logging, the login, or the library of an extension";
     private static final String PART_OF_TEXT = "is one element of a list that the store has as one value with commas. Add the whole list "
             + "to the file";
     private static final String OF_KEPT_LIST = "belongs to a list with other properties that can't be imported, so the whole list is kept "

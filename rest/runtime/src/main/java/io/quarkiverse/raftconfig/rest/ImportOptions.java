@@ -82,6 +82,6 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
     /** Whether {@code name} is left as it is, whatever the file has. */
     boolean ignores(String name, NameRules names) {
         return keepsLogLevels
-                && (LogLevel.category(name) != null || LogLevel.withQuotes(name) != null || names.isForAdministrators(name));
+                && (LogLevel.category(name) != null || LogLevel.withQuotes(name) != null || names.isOfLogging(name));
     }
 }

@@ -103,7 +103,7 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
         List<String> forAdmins = right == Right.WRITE ? names.stream().filter(rights::needAdminFor).toList() : List.of();
         if (!forAdmins.isEmpty()) {
             throw forbidden(Right.ADMIN, PropertyName.shortened(forAdmins, name -> name),
-                    ": log levels, and properties to which settings of logging refer");
+                    ": log levels, and properties that concern logging, the login, or the library of an extension");
         }
     }
 

@@ -1,0 +1,110 @@
+package io.quarkiverse.raftconfig.rest;
+
+import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.quarkus.security.identity.AuthenticationRequestContext;
+import io.quarkus.security.identity.SecurityIdentity;
+import io.quarkus.security.identity.SecurityIdentityAugmentor;
+import io.quarkus.test.QuarkusUnitTest;
+import io.smallrye.config.ConfigMapping;
+import io.smallrye.mutiny.Uni;
+
+/** Ann may write all properties, except those with which she could change who may do what. */
+class LoginNamesTest {
+    @RegisterExtension
+    static final QuarkusUnitTest APPLICATION = Logins
+            .required(new QuarkusUnitTest(), Map.of("ann", "raft-config-write", "root", "raft-config-admin"))
+            .withApplicationRoot(jar -> jar.addClasses(Logins.class, Login.class, Directory.class, Settings.class, Settings.Users.class))
+            .overrideConfigKey("login.realm", "${company.name:acme}")
+            .overrideConfigKey("quarkus.raft-config.names.protected", "!login.greeting,!camel.*");
+
+    @ConfigMapping(prefix = "app")
+    public interface Settings {
+        /** The login does not read it. */
+        Optional<String> title();
+
+        /** A group. */
+        Users users();
+
+        interface Users {
+            /** The login reads it. */
+            Optional<List<String>> blocked();
+        }
+    }
+
+    @ApplicationScoped
+    public static class Directory {
+        @ConfigProperty(name = "login.realm")
+        String realm;
+
+        @Inject
+        Settings settings;
+
+        boolean blocks(String user) {
+            return settings.users().blocked().orElse(List.of()).contains(user)
+                    || ConfigProvider.getConfig().getOptionalValue("login.closed", Boolean.class).orElse(false);
+        }
+    }
+
+    @ApplicationScoped
+    public static class Login implements SecurityIdentityAugmentor {
+        @ConfigProperty(name = "login.admin-group", defaultValue = "admins")
+        Supplier<String> adminGroup;
+
+        @ConfigProperty(name = "login.greeting", defaultValue = "Hello")
+        String greeting;
+
+        @Inject
+        Instance<Directory> directory;
+
+        @Override
+        public Uni<SecurityIdentity> augment(SecurityIdentity identity, AuthenticationRequestContext context) {
+            return identity.hasRole(adminGroup.get()) || !directory.get().blocks(identity.getPrincipal().getName())
+                    ? Uni.createFrom().item(identity)
+                    : Uni.createFrom().failure(new SecurityException());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "login.admin-group", "%test.login.admin-group", "login.realm", "company.name", "login.closed",
+            "app.users.blocked", "app.users.blocked[0]", "kafka-streams.bootstrap.servers", "amqp-host" })
+    void onlyAnAdministratorChanges(String name) {
+        assertThat(put("ann", name)).isEqualTo(403);
+        assertThat(put("root", name)).isEqualTo(201);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "app.title", "login.greeting", "login.other", "camel.main.name" })
+    void aWriterChanges(String name) {
+        assertThat(put("ann", name)).isEqualTo(201);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "kafka-streams.security.protocol", "%prod.kafka-streams.consumer.ssl.truststore.location",
+            "amqp-use-ssl", "rabbitmq-trust-all", "pulsar.client.tlsAllowInsecureConnection",
+            "camel.component.kafka.securityProtocol" })
+    void nobodyChanges(String name) {
+        assertThat(put("root", name)).isEqualTo(422);
+    }
+
+    private static int put(String user, String name) {
+        return given().auth().preemptive().basic(user, user).contentType("text/plain").body("false")
+                .put("/raft-config/v1/properties/{name}", name).statusCode();
+    }
+}
