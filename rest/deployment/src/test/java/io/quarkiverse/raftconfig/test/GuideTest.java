@@ -30,14 +30,15 @@ import io.restassured.RestAssured;
  */
 class GuideTest {
     private static final Path DOCS = Path.of("../../docs");
-    private static final List<String> PAGES = List.of("guide.md", "files.md", "plans.md");
-    private static final Path SHOP = Path.of("src/test/java/io/quarkiverse/raftconfig/test/DiscountResource.java");
+    private static final List<String> PAGES = List.of("guide.md", "http.md", "files.md", "plans.md");
+    private static final Path SHOP = Path.of("src/test/java/io/quarkiverse/raftconfig/test/SaleResource.java");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final String ANYTHING = "…";
 
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(DiscountResource.class, Curl.class, StoredState.class))
+            .withApplicationRoot(jar -> jar.addClasses(SaleResource.class, Curl.class, StoredState.class))
+            .overrideConfigKey("quarkus.raft-config.live", "safe")
             .overrideRuntimeConfigKey("quarkus.raft-config.data-dir", StoredState.newDirectory().toString());
 
     private final ObjectMapper json = new ObjectMapper();
