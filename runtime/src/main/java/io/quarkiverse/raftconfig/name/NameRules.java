@@ -297,7 +297,7 @@ public final class NameRules {
 
     /** Whether a new value of {@code name} must be tried before it is written. */
     public boolean isTriedFirst(String name) {
-        return triedFirst.listsOf(name).anyMatch(it -> isListed(it, name));
+        return !triedFirst.isEmpty() && triedFirst.listsOf(name).anyMatch(it -> isListed(it, name));
     }
 
     /** Whether a list for the application in the profile of {@code name} requires a trial. */
@@ -307,7 +307,7 @@ public final class NameRules {
 
     /** Whether a second person must approve a change of {@code name}. */
     public boolean needsApproval(String name) {
-        return approved.listsOf(name).anyMatch(it -> isListed(it, name));
+        return haveApprovals() && approved.listsOf(name).anyMatch(it -> isListed(it, name));
     }
 
     /** Whether a second person must approve the changes of some names. */

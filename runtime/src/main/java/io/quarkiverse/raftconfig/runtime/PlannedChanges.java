@@ -33,7 +33,7 @@ public class PlannedChanges {
 
     void begin(@Observes StartupEvent started) {
         RunningNode node = RaftConfigHolder.runningOrNull();
-        if (node == null) {
+        if (node == null || node.node().cluster() == null) {
             return;
         }
         ExecutorService workers = Arc.container().getExecutorService();

@@ -21,9 +21,9 @@ import io.quarkus.arc.impl.ParameterizedTypeImpl;
  * @param raw a primitive, or the binary name of a class, with {@code []} for each dimension of an array
  */
 public record ValueType(String raw, List<ValueType> arguments) {
-    private static final Pattern SEVERAL = Pattern.compile("\\bjava\\.util\\.(List|Set|Map)\\b|\\[]");
+    private static final Set<String> COLLECTIONS = Set.of("java.util.List", "java.util.Set", "java.util.Map");
 
-    public ValueType {
+ public ValueType {
         arguments = List.copyOf(arguments);
     }
 
@@ -76,7 +76,7 @@ public record ValueType(String raw, List<ValueType> arguments) {
 
     /** Whether it is or contains a list, a set, a map or an array. */
     public boolean hasSeveral() {
-        return SEVERAL.matcher(toString()).find();
+        return isArray() || COLLECTIONS.contains(raw) || arguments.stream().anyMatch(ValueType::hasSeveral);
     }
 
     public boolean isArray() {

@@ -23,7 +23,7 @@ record UsageRules(WriteRules allowed, Write write, Basis basis, Verdicts verdict
     void checkKnown() {
         // A follower checks its own names itself, and a new build may write them before it is announced.
         boolean isExempt = write.origin() == Write.Origin.FOLLOWER && (!verdicts.areComplete() || Undo.goesBack(write, basis));
-        if (!isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
+        if (verdicts.byBuild() != null && !isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
             refuse(write.kind() == Write.Kind.IMPORT ? withoutSameValues() : write.changes(), this::whyUnknown);
         }
     }

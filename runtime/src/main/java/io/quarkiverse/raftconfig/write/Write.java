@@ -146,7 +146,8 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
 
     /** The changes of both branches. */
     Stream<Change> changes() {
-        return Stream.concat(transaction.changes().stream(), transaction.otherwise().stream());
+        return transaction.otherwise().isEmpty() ? transaction.changes().stream()
+ : Stream.concat(transaction.changes().stream(), transaction.otherwise().stream());
     }
 
     /**
@@ -154,7 +155,7 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
      * value for its end, which needs no check.
      */
     Stream<Change> concerned() {
-        return (kind == Kind.BEGIN ? changes() : Stream.concat(changes(), internal.stream())).map(InternalNames::meant);
+        return (kind == Kind.BEGIN || internal.isEmpty() ? changes() : Stream.concat(changes(), internal.stream())).map(InternalNames::meant);
     }
 
     /** Without values. */

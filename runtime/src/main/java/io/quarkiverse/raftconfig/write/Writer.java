@@ -152,7 +152,8 @@ public final class Writer {
         // A follower itself makes the read for its dry run.
         boolean needsRead = write.target() != null || rules.needCurrentState(write)
                 || (write.isOnlyChecked() && write.origin() != Write.Origin.FOLLOWER) || isBranchUnclear(write, local);
-        boolean isKnownRetry = retries.mayBeOne(write, local);
+        attempt.dependsOnState = needsRead;
+boolean isKnownRetry = retries.mayBeOne(write, local);
         if (!needsRead && !isKnownRetry) {
             return next.apply(local);
         } else if (isKnownRetry || write.is(Write.Option.AFTER_READ)) {
@@ -163,14 +164,14 @@ public final class Writer {
     }
 
     /**
-     * Whether other applications might check their next start with the wrong branch, because this node lags behind. If they
-     * get the only branch, the check is at worst needless.
+     * Whether other applications might check their next start with the wrong branch, or skip that check for an undo, because
+     * this node lags behind. If they get the only branch, the check is at worst needless.
      */
     private boolean isBranchUnclear(Write write, Basis local) {
         Transaction transaction = write.transaction();
         return !transaction.compares().isEmpty() && Policy.requires(Rule.OTHER_APPLICATIONS, write) && node.cluster() != null
                 && node.mayMeetOtherBuilds()
-                && (!transaction.otherwise().isEmpty() || Inquiries.comparesFail(transaction, local));
+                && (write.kind() == Write.Kind.UNDO || !transaction.otherwise().isEmpty() || Inquiries.comparesFail(transaction, local));
     }
 
     private static boolean followsFromState(Write write) {
@@ -220,7 +221,7 @@ public final class Writer {
 
     private void apply(Attempt attempt, Basis basis, Rule.Stage stage) {
         for (Rule rule : Policy.of(attempt.write.kind(), attempt.write.origin())) {
-            if (rule.stage() == stage) {
+            if (rule.stage() == stage && (rule != Rule.NEXT_START || attempt.dependsOnState)) {
                 attempt.rule = rule;
                 attempt.write = rules.apply(rule, attempt.write, basis, attempt.verdicts);
             }

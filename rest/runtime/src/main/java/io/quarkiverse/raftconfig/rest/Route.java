@@ -23,8 +23,10 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 /**
  * A route of the API. {@link ApiResource} is the table of routes: the annotations of each method are one row. A method without
  * {@link Access} can't be called.
+ *
+ * @param prefix of the path, up to its first parameter
  */
-record Route(String method, Pattern path, Access access) {
+record Route(String method, String prefix, Pattern path, Access access) {
     /** What a route requires in addition to its HTTP method and path. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.METHOD)
@@ -44,8 +46,9 @@ record Route(String method, Pattern path, Access access) {
     private static Route of(Method method) {
         String verb = Stream.of(method.getAnnotations()).map(it -> it.annotationType().getAnnotation(HttpMethod.class))
                 .filter(Objects::nonNull).findFirst().orElseThrow().value();
-        String path = method.getAnnotation(Path.class).value().replaceAll("\\{\\w+}", "[^/]+");
-        return new Route(verb, Pattern.compile(path + "/?"), method.getAnnotation(Access.class));
+        String template = method.getAnnotation(Path.class).value();
+ String path = template.replaceAll("\\{\\w+}", "[^/]+");
+        return new Route(verb, template.replaceFirst("\\{.*", ""), Pattern.compile(path + "/?"), method.getAnnotation(Access.class));
     }
 
     /**
@@ -55,8 +58,8 @@ record Route(String method, Pattern path, Access access) {
     static @Nullable Route find(String method, String path) {
         String verb = method.equals("HEAD") ? "GET" : method;
         for (Route route : ALL) {
-            // The method first: then few patterns are left to match.
-            if (route.method.equals(verb) && route.path.matcher(path).matches()) {
+            // The method and the prefix first: then few patterns are left to match.
+            if (route.method.equals(verb) && path.startsWith(route.prefix) && route.path.matcher(path).matches()) {
                 return route;
             }
         }

@@ -124,6 +124,15 @@ final class FeedServer implements Followers {
         serve(number, link);
     }
 
+    /** Sends the answer to a question of a follower, unless that has left. */
+    void answer(Ticket ticket, Reply reply) {
+        FeedLink link = links.get(ticket.link());
+        if (link != null) {
+            serving.answer(ticket, reply);
+            serve(ticket.link(), link);
+        }
+    }
+
     /** Sends every follower what it lacks, as far as its link has room. To be called after each change. */
     void serveAll() {
         for (long over : serving.over(loop.nowMillis())) {

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.node.feed;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,7 +44,8 @@ public final class MemberFeed {
     private final Serving serving;
     private final FeedServer server;
     private final Alarm tick;
-    private int limit;
+    private final AtomicBoolean isPublishQueued = new AtomicBoolean();
+private int limit;
     private long confirmedAtMillis;
     private volatile boolean closed;
 
@@ -72,8 +75,12 @@ public final class MemberFeed {
         node.addListener(new NodeListener() {
             @Override
             public void stateChanged(PublishedState before, PublishedState after) {
-                if (!closed) {
-                    loop.execute(MemberFeed.this::publish);
+                // One round over all followers covers all changes so far.
+                if (!closed && !isPublishQueued.getAndSet(true)) {
+                    loop.execute(() -> {
+                        isPublishQueued.set(false);
+                        publish();
+                    });
                 }
             }
         });
@@ -114,8 +121,7 @@ public final class MemberFeed {
     private void asked(FeedLink link, FollowInput.Ask ask) {
         var unused = CompletableFuture.completedFuture(ask.question()).thenCompose(its -> reply(link, its, ask.timeoutMillis()))
                 .exceptionally(Replies::of).thenAcceptAsync(reply -> {
-                    serving.answer(ask.ticket(), reply);
-                    server.serveAll();
+                    server.answer(ask.ticket(), reply);
                 }, loop::execute);
     }
 

@@ -33,6 +33,10 @@ public final class MediaTypes {
      * @throws Problem if the client accepts none of them
      */
     public static MediaType accepted(HttpHeaders headers, MediaType... offered) {
+        String accept = headers.getHeaderString(HttpHeaders.ACCEPT);
+        if (accept == null || accept.equals(MediaType.WILDCARD)) {
+            return offered[0];
+        }
         List<MediaType> ranges = ranges(headers);
         if (ranges == null) {
             throw Problem.invalid("Accept", "must be a list of media types");

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest.http;
 
+import java.time.Instant;
+
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -24,6 +26,10 @@ import io.vertx.ext.web.RoutingContext;
 public final class Responses {
     private final Node node;
     private final LargeResponses large;
+    private volatile DateHeader lastDate = new DateHeader(-1, "");
+
+    private record DateHeader(long second, String text) {
+    }
 
     public Responses(Node node, WatchTimes times) {
         this.node = node;
@@ -64,8 +70,19 @@ public final class Responses {
                 .header("Raft-Config-Node", status.identity().nodeId().value())
                 .header("Raft-Config-Leader", leader == null ? "" : leader.value())
                 // Clients whose clock is wrong can still tell how old a change is.
-                .header("Date", DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC)))
+                .header("Date", date())
                 .header("Cache-Control", "no-store")
                 .build();
+    }
+
+    private String date() {
+        long second = Instant.now().getEpochSecond();
+        DateHeader last = lastDate;
+        if (last.second != second) {
+            last = new DateHeader(second,
+                    DateTimeFormatter.RFC_1123_DATE_TIME.format(Instant.ofEpochSecond(second).atOffset(ZoneOffset.UTC)));
+            lastDate = last;
+        }
+        return last.text;
     }
 }

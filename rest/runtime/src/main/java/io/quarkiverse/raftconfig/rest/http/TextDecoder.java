@@ -1,5 +1,8 @@
 package io.quarkiverse.raftconfig.rest.http;
 
+import java.util.Map;
+import java.util.stream.Stream;
+
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -21,8 +24,8 @@ public final class TextDecoder {
     /** Editors on Windows and PowerShell write this at the beginning of a file. */
     private static final String BYTE_ORDER_MARK = "\ufeff";
     /** UTF-32 comes first, because its marks begin like those of UTF-16. */
-    private static final List<Charset> MARKED = List.of(Charset.forName("UTF-32LE"), Charset.forName("UTF-32BE"),
-            StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);
+    private static final List<Map.Entry<Charset, byte[]>> MARKS = Stream.of("UTF-32LE", "UTF-32BE", "UTF-8", "UTF-16LE", "UTF-16BE")
+            .map(Charset::forName).map(charset -> Map.entry(charset, BYTE_ORDER_MARK.getBytes(charset))).toList();
     /** The JDK replaces invalid bytes with this. */
     private static final char REPLACEMENT = '\ufffd';
 
@@ -34,10 +37,10 @@ public final class TextDecoder {
      * problem names the line.
      */
     public static String decode(byte[] text, Charset declared) {
-        for (Charset charset : MARKED) {
-            byte[] mark = BYTE_ORDER_MARK.getBytes(charset);
+        for (Map.Entry<Charset, byte[]> marked : MARKS) {
+ byte[] mark = marked.getValue();
             if (text.length >= mark.length && Arrays.equals(text, 0, mark.length, mark, 0, mark.length)) {
-                return decodeAll(Arrays.copyOfRange(text, mark.length, text.length), charset);
+                return decodeAll(Arrays.copyOfRange(text, mark.length, text.length), marked.getKey());
             }
         }
         return decodeAll(text, declared);
