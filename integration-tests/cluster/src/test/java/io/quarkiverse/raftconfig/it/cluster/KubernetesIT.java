@@ -347,7 +347,7 @@ class KubernetesIT {
         // given the manifests with the component for OpenShift, which name no user
         Path directory = manifests();
         Path kustomization = directory.resolve("kustomization.yaml");
-        Files.writeString(kustomization, Files.readString(kustomization).replace("# components:", "components:"));
+        Files.writeString(kustomization, Files.readString(kustomization).replaceFirst("# components:", "components:"));
         String manifest = shop.kubectl("kustomize", directory.toString());
         assertThat(manifest).doesNotContain("runAsUser", "runAsGroup", "fsGroup:");
 
