@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -13,6 +15,7 @@ import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.IndexView;
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.generation.Generation;
 import io.quarkiverse.raftconfig.name.Name;
@@ -38,6 +41,7 @@ final class ExpressionDeclarations {
     private static final String SCHEDULER = "io.quarkus.scheduler.";
     /** The attributes of {@code @Scheduled} that can follow changes. */
     private static final Set<String> SCHEDULES = Set.of("cron", "every", "timeZone", "overdueGracePeriod");
+    private static final Pattern WITH_DEFAULT = Pattern.compile("\\$?\\{[^:{}]+:([^{}]+)}");
 
     /** A call of the REST client fails if their value is empty, unless they have {@code required = false}. */
     private static final Set<String> READ_AT_EACH_CALL = Set.of(
@@ -88,13 +92,24 @@ final class ExpressionDeclarations {
         for (AnnotationValue attribute : annotation.values()) {
             boolean follows = live || (jobsFollow && braces && SCHEDULES.contains(attribute.name()));
             if (!attribute.name().equals(MESSAGE) && !(braces && isIgnored(attribute, annotation))) {
+                String byDefault = braces ? defaultSchedule(attribute) : null;
                 texts(attribute).flatMap(text -> names(braces && isInBraces(text) ? "$" + text.strip() : text).stream())
                         .map(name -> new Declaration(name, TEXT, optional, follows, type.name().toString(), member, false, null,
-                                List.of()))
+                                List.of(), byDefault))
+                        .map(it -> byDefault == null ? it : it.with(Trait.SCHEDULE_WITH_DEFAULT))
                         .forEach(it -> declarations.add(follows && !live ? it.with(Trait.MADE_LIVE) : it));
             }
         }
         return declarations;
+    }
+
+    /** {@code 10m} for <code>every = "${sync.every:10m}"</code>; null if there is none, or if it is an expression. */
+    private static @Nullable String defaultSchedule(AnnotationValue attribute) {
+        if (!attribute.name().equals("cron") && !attribute.name().equals("every")) {
+            return null;
+        }
+        Matcher expression = WITH_DEFAULT.matcher(attribute.asString().strip());
+        return expression.matches() ? expression.group(1) : null;
     }
 
     /** Quarkus ignores {@code every} beside {@code cron}, and {@code timeZone} without it. */

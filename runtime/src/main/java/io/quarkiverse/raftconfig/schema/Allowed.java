@@ -12,11 +12,20 @@ record Allowed(ClassLoader application) {
 
     String of(Declaration declaration) {
         String converter = declaration.converter();
-        if (converter == null) {
+        if (isClientTimeout(declaration)) {
+            return "a whole number of milliseconds, such as 2000 for 2s";
+        } else if (declaration.has(Trait.SCHEDULE_WITH_DEFAULT)) {
+            return "a schedule, by default " + declaration.defaultValue();
+        } else if (converter == null) {
             return of(declaration.type());
         }
         String text = "text that " + converter + " converts";
         return declaration.has(Trait.ONE_TEXT) ? text : of(declaration.type(), text);
+    }
+
+    /** REST clients have no other numbers that can be stored. */
+    private static boolean isClientTimeout(Declaration declaration) {
+        return declaration.member().startsWith("@RegisterRestClient") && declaration.type().raw().equals("java.lang.Long");
     }
 
     /** All allowed values, if there are only a few; otherwise empty. */
@@ -52,8 +61,7 @@ record Allowed(ClassLoader application) {
             case "byte", "java.lang.Byte" -> whole(Byte.MIN_VALUE, Byte.MAX_VALUE);
             case "short", "java.lang.Short" -> whole(Short.MIN_VALUE, Short.MAX_VALUE);
             case "int", "java.lang.Integer", "java.util.OptionalInt" -> whole(Integer.MIN_VALUE, Integer.MAX_VALUE);
-            case "long", "java.lang.Long", "java.util.OptionalLong" -> whole(Long.MIN_VALUE, Long.MAX_VALUE);
-            case "java.math.BigInteger" -> "a whole number";
+            case "long", "java.lang.Long", "java.util.OptionalLong", "java.math.BigInteger" -> "a whole number";
             case "float", "java.lang.Float", "double", "java.lang.Double", "java.util.OptionalDouble", "java.math.BigDecimal" ->
                 "a number";
             case "boolean", "java.lang.Boolean" -> "true or false";

@@ -19,7 +19,8 @@ import io.quarkiverse.raftconfig.usage.Effect;
  * @param mapped whether it belongs to a {@code @ConfigMapping}
  * @param converter the converter class that is declared there; null for the application's converter of that type
  * @param constraints of Bean Validation that a value must meet, as written in the source
- * @param defaultValue at an injection point, as written in the source; null for none. The configuration has those of mappings
+ * @param defaultValue at an injection point or in a schedule, as written in the source; null for none. The configuration has
+ *        those of mappings
  * @param required whether the application does not start without a value. For mappings this depends on their other properties
  * @param traits what else is special about it
  */

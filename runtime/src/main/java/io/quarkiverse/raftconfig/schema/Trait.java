@@ -20,6 +20,8 @@ public enum Trait {
     LIFETIME_UNKNOWN,
     /** Read at each lookup of a bean. Whether the application keeps that bean is not known. */
     LOOKED_UP,
+    /** The whole {@code cron} or {@code every} of a job, with a default value in the annotation. */
+    SCHEDULE_WITH_DEFAULT,
     /** Of a setting of another extension that can be stored. All declarations at one place are names of one setting. */
     SETTING,
     /** Of a {@link #SETTING}: a name that only counts if the setting has no value of its own. */
