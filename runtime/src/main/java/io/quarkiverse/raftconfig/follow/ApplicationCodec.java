@@ -133,13 +133,40 @@ final class ApplicationCodec {
         return new Outdated(in.natural(), map(in, ByteReader::string, ByteReader::natural));
     }
 
-    static void write(ByteWriter out, Instances instances) {
+    /** Whether {@code census} has values for the fields that version 2 appends. */
+    static boolean isExtended(Frame.Census census) {
+        return census.builds().values().stream()
+                .anyMatch(instances -> !instances.rejectedNames().isEmpty() || !instances.startupValues().isEmpty());
+    }
+
+    static void write(ByteWriter out, Frame.Census census) {
+        writeMap(out, census.builds(), ApplicationCodec::write, ApplicationCodec::write);
+        if (isExtended(census)) {
+            for (Instances instances : census.builds().values()) {
+                writeMap(out, instances.rejectedNames(), ApplicationCodec::write,
+                        (to, names) -> to.all(names, ByteWriter::string));
+                writeMap(out, instances.startupValues(), ByteWriter::string, ByteWriter::string);
+            }
+        }
+    }
+
+    static Frame.Census census(ByteReader in, boolean isExtended) {
+        SortedMap<Build, Instances> builds = map(in, ApplicationCodec::build, ApplicationCodec::instances);
+        if (isExtended) {
+            builds.replaceAll((build, instances) -> instances.with(
+                    map(in, ApplicationCodec::failedPlace, from -> from.all(4, ApplicationCodec::text)),
+                    map(in, ApplicationCodec::text, ApplicationCodec::text)));
+        }
+        return new Frame.Census(builds);
+    }
+
+    private static void write(ByteWriter out, Instances instances) {
         out.i64(instances.count()).i64(instances.lowestRevision()).field(instances.outdated(), ApplicationCodec::write)
                 .all(instances.outdatedNodes(), ByteWriter::string);
         writeMap(out, instances.failed(), ApplicationCodec::write, ByteWriter::i64);
     }
 
-    static Instances instances(ByteReader in) {
+    private static Instances instances(ByteReader in) {
         return new Instances(in.natural(), in.natural(), outdated(in), in.all(4, ApplicationCodec::text),
                 map(in, ApplicationCodec::failedPlace, ByteReader::natural));
     }

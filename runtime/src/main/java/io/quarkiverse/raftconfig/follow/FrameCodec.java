@@ -117,9 +117,8 @@ public final class FrameCodec {
             }, (in, version) -> new Frame.Tried(in.i64(), constant(STEPS, in), tally(in, version)))
             .add(12, Frame.Pending.class, (out, it) -> ApplicationCodec.write(out, it.outdated()),
                     in -> new Frame.Pending(ApplicationCodec.outdated(in)))
-            .add(13, Frame.Census.class,
-                    (out, it) -> ApplicationCodec.writeMap(out, it.builds(), ApplicationCodec::write, ApplicationCodec::write),
-                    in -> new Frame.Census(ApplicationCodec.map(in, ApplicationCodec::build, ApplicationCodec::instances)));
+            .add(13, Frame.Census.class, ApplicationCodec::write,
+                    (in, version) -> ApplicationCodec.census(in, version >= EXTENDED));
 
     private FrameCodec() {
     }
@@ -159,6 +158,8 @@ public final class FrameCodec {
             return its.about() != null;
         } else if (frame instanceof Frame.Tried tried) {
             return !tried.tally().uses().isEmpty();
+        } else if (frame instanceof Frame.Census census) {
+            return ApplicationCodec.isExtended(census);
         } else if (frame instanceof Frame.Builds announced) {
             return announced.builds().size() >= FORMER_BUILDS_MAX;
         }

@@ -33,7 +33,7 @@ final class Stale {
 
     /** @param rejected the names whose present values it does not use */
     StalePlace place(Set<String> rejected) {
-        return new StalePlace(owner, reason, null, rejected::contains);
+        return new StalePlace(owner, reason, null, rejected);
     }
 
     void log(SeenState state) {

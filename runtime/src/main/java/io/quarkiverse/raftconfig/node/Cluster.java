@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.Position;
@@ -50,6 +51,9 @@ public interface Cluster {
      * @param proposal its revision
      */
     ConductedTrial.@Nullable Failure failedTrial(long proposal);
+
+    /** Whether this node has seen, since its start, the trial that led to {@code revision}. */
+    boolean wasTried(Revision revision);
 
     /**
      * Asks the application on another node.

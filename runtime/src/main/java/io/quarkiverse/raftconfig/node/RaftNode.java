@@ -14,6 +14,7 @@ import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.Position;
@@ -315,6 +316,11 @@ public final class RaftNode implements Node, Cluster {
     @Override
     public ConductedTrial.@Nullable Failure failedTrial(long proposal) {
         return participant.failureOf(proposal);
+    }
+
+    @Override
+    public boolean wasTried(Revision revision) {
+        return participant.wasTried(revision);
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.settings.StartupValues;
 import io.quarkiverse.raftconfig.source.LiveValues;
 
 /**
@@ -63,6 +64,11 @@ public final class RaftConfigHolder {
     /** The setting {@code application}. */
     public static Optional<String> application() {
         return running().settings().mapping().application();
+    }
+
+    /** The setting {@code startup.values}; empty if it is {@code all}. */
+    public static Optional<String> startupValues() {
+        return Optional.of(running().settings().mapping().startup().values()).filter(values -> !StartupValues.areAll(values));
     }
 
     public static RaftConfigSettings.Console console() {

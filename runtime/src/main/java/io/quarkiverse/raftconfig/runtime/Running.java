@@ -1,6 +1,9 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -32,6 +35,7 @@ import io.quarkiverse.raftconfig.schema.Trait;
 import io.quarkiverse.raftconfig.schema.Usages;
 import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.settings.StartupValues;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.SeenReads;
 import io.quarkiverse.raftconfig.source.Shadows;
@@ -114,8 +118,13 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
     /** Whether this instance needs a restart, and which of its beans have failed. May block. */
     Instances condition() {
         RunningNode node = booting().node();
-        return Instances.one(node.id(), node.node().state().revision(), oldValues.find(name -> true).keySet(),
-                parts().stale().stream().map(it -> new FailedPlace(it.place(), it.reason())).toList());
+        Map<FailedPlace, List<String>> failed = new HashMap<>();
+        parts().stale().forEach(stale -> failed
+                .computeIfAbsent(new FailedPlace(stale.place(), stale.reason()), place -> new ArrayList<>())
+                .addAll(stale.rejectedNames()));
+        StartupValues values = booting().values();
+        return Instances.one(node.id(), node.node().state().revision(), oldValues.find(name -> true).keySet(), failed.keySet())
+                .with(failed, values.areAll() ? Map.of() : Map.of(node.id(), values.setting()));
     }
 
     private InquiryChecks checksOf(Inquiry inquiry) {
@@ -156,6 +165,9 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
             OldValuesWatch watch = new OldValuesWatch(this, workers);
             booting.afterEachChange(watch::changed);
             booting.node().onNotifier(() -> watch.changed(booting.view().now()));
+        } else if (booting.node().node().cluster() == null) {
+            // The application sees no changes, so one report is enough.
+            Loop.unlessStopped(() -> booting.node().node().reportCondition(condition()));
         }
         if (booting.node().node().cluster() == null) {
             Loop.unlessStopped(() -> workers.execute(this::warmUpChecks));

@@ -73,7 +73,7 @@ final class Followed<T> implements LiveValue<T> {
             stale = null;
         } catch (Throwable e) {
             // Converters of applications may throw anything, and their messages may contain the value.
-            stale = new StalePlace(description, e.getClass().getName(), property, reading.changedSince(used)::contains);
+            stale = new StalePlace(description, e.getClass().getName(), property, reading.changedSince(used));
             List<String> changed = last.changed(state);
             RaftConfigLog.LOG.liveValueStale(description, state.revision(),
                     changed.isEmpty() ? "the names of properties" : String.join(", ", changed), e.getClass().getName());

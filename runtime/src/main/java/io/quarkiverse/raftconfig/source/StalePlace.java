@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.source;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +14,9 @@ import io.quarkiverse.raftconfig.ports.RejectedValues;
  *
  * @param reason without values
  * @param property of a live value, which {@code place} mentions; null for a bean or setting
- * @param rejects true for the names, without profiles, whose present values it does not use
+ * @param rejectedNames the names, without profiles, whose present values it does not use
  */
-public record StalePlace(String place, String reason, @Nullable String property, Predicate<String> rejects) {
+public record StalePlace(String place, String reason, @Nullable String property, Set<String> rejectedNames) {
     /** For operators, without values. */
     public String description() {
         return property != null ? place : place + " (" + reason + ")";
@@ -24,7 +24,7 @@ public record StalePlace(String place, String reason, @Nullable String property,
 
     /** Null if it rejects none of {@code names}. */
     public @Nullable RejectedValues among(Collection<String> names) {
-        List<String> rejected = names.stream().filter(it -> rejects.test(Name.of(it).withoutProfile())).toList();
+        List<String> rejected = names.stream().filter(it -> rejectedNames.contains(Name.of(it).withoutProfile())).toList();
         if (rejected.isEmpty()) {
             return null;
         }

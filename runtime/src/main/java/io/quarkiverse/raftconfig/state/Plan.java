@@ -185,6 +185,12 @@ record Plan(String stored, String value, PlannedChange change, PlannedTime due, 
         return stored(change.kind(), change.name(), sooner, until, change.value() == null);
     }
 
+    /** Whether this is {@code earlier} after {@link #shortened}: at the same time, but over a second sooner in the log. */
+    boolean isShortened(Plan earlier) {
+        return change.name().equals(earlier.change.name()) && change.at().equals(earlier.change.at())
+                && change.by().equals(earlier.change.by()) && due.millis() > 0 && earlier.due.millis() - due.millis() > 1_000;
+    }
+
     /** Whether nobody has changed the property since. */
     boolean holds(PublishedState state) {
         if (former == null) {

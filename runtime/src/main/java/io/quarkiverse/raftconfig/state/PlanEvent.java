@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ public record PlanEvent(Type type, PlannedChange plan, long revision, Instant at
     }
 
     /** @param loggedAtMillis the log's time at {@code revision} */
-    static List<PlanEvent> in(Revision revision, long loggedAtMillis) {
+    public static List<PlanEvent> in(Revision revision, long loggedAtMillis) {
         List<PlanEvent> planned = new ArrayList<>();
         List<Plan> removed = new ArrayList<>();
         Set<String> written = new HashSet<>();
@@ -74,6 +75,25 @@ public record PlanEvent(Type type, PlannedChange plan, long revision, Instant at
         }
         events.addAll(planned);
         return events;
+    }
+
+    /** Whether the leader has written {@code revision} to make, drop or shorten plans. Its author has only planned them. */
+    static boolean isByLeader(Revision revision, long loggedAtMillis) {
+        List<PlanEvent> events = in(revision, loggedAtMillis);
+        return events.stream().anyMatch(event -> event.type == Type.MADE || event.type == Type.DROPPED)
+                || (!events.isEmpty() && onlyShortens(revision.changes()));
+    }
+
+    /** As {@link Due#afterStop} does. */
+    private static boolean onlyShortens(List<PropertyChange> changes) {
+        List<Plan> removed = plans(changes, PropertyChange::before);
+        List<Plan> added = plans(changes, PropertyChange::after);
+        return changes.size() == 2 * added.size()
+                && added.stream().allMatch(plan -> removed.stream().anyMatch(plan::isShortened));
+    }
+
+    private static List<Plan> plans(List<PropertyChange> changes, Function<PropertyChange, @Nullable Property> side) {
+        return changes.stream().map(side).filter(Objects::nonNull).map(Plan::of).filter(Objects::nonNull).toList();
     }
 
     /** The comment of the revision that drops plans. */

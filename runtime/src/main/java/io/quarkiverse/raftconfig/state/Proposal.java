@@ -190,11 +190,16 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
 
     /** Whether it can be approved: nobody has changed it or one of its properties since. */
     public boolean holds(PublishedState state) {
+        return isIntact && changedSince(state).isEmpty();
+    }
+
+    /** Those of its {@link #names} that somebody has changed since it was made. */
+    List<String> changedSince(PublishedState state) {
         Set<String> changed = state.history().changedAfter(revision);
-        return isIntact && changes.stream().map(Change::name).allMatch(name -> {
+        return changes.stream().map(Change::name).filter(name -> {
             Property now = state.find(name);
-            return !changed.contains(name) && (now == null || now.revision() < revision);
-        });
+            return changed.contains(name) || (now != null && now.revision() >= revision);
+        }).map(Plans::nameOf).distinct().toList();
     }
 
     Difference differenceFrom(PublishedState state) {

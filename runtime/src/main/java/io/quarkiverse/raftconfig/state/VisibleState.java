@@ -148,6 +148,12 @@ public sealed class VisibleState permits ClearState {
         return found == null ? List.of() : PlanEvent.in(found, stored.history().loggedAtMillis(revision));
     }
 
+    /** As {@link PlanEvent#isByLeader}. */
+    public boolean isByLeader(long revision) {
+        Revision found = stored.history().find(revision);
+        return found != null && PlanEvent.isByLeader(found, stored.history().loggedAtMillis(revision));
+    }
+
     /** The plans that the leader has dropped, unless their properties were written or planned since. The newest first. */
     public List<PlanEvent> droppedPlans() {
         List<PlanEvent> dropped = new ArrayList<>();
@@ -181,6 +187,12 @@ public sealed class VisibleState permits ClearState {
                         .findFirst().orElse(null);
     }
 
+    /** The proposal that {@code revision} has ended; null for none. */
+    public @Nullable Proposal proposalEndedAt(long revision) {
+        Revision end = stored.history().find(revision);
+        return end == null ? null : Proposal.in(removedBy(end)).stream().findFirst().orElse(null);
+    }
+
     /** The proposals that have ended, as far as the history goes back. The newest end is the first. */
     public Stream<Proposal.Ended> endedProposals() {
         return stored.history().newestFirst().stream().flatMap(end -> Proposal.in(removedBy(end)).stream()
@@ -195,6 +207,11 @@ public sealed class VisibleState permits ClearState {
     /** Whether it can be approved: nobody has changed it or one of its properties since. */
     public boolean holds(Proposal proposal) {
         return proposal.holds(stored);
+    }
+
+    /** As {@link Proposal#changedSince}. */
+    public List<String> changedSince(Proposal proposal) {
+        return proposal.changedSince(stored);
     }
 
     /** What the approval of {@code proposal} would change in this state. */

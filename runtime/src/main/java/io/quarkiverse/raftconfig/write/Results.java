@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.state.InternalNames;
 import io.quarkiverse.raftconfig.state.Outcome;
@@ -36,9 +37,7 @@ final class Results {
             Outcome.RolledBack done = outcome instanceof Outcome.Applied applied
                     ? new Outcome.RolledBack(applied.revision(), write.concerned().findAny().isPresent(), applied.repeated())
                     : (Outcome.RolledBack) outcome;
-            return !write.is(Write.Option.DRY_RUN) ? ofRollback(done, after)
-                    : Written.of(done, InternalNames
-                            .without(List.copyOf(before.stored().back(to.revision(), to.prefix(), before.now()))));
+            return write.is(Write.Option.DRY_RUN) ? ofDryRun(done, to, before) : ofRollback(done, after);
         }
         Outcome.Applied applied = (Outcome.Applied) outcome;
         if (write.is(Write.Option.PROPOSED)) {
@@ -53,7 +52,14 @@ final class Results {
 
     static Written ofRollback(Outcome.RolledBack outcome, VisibleState after) {
         Revision made = outcome.revision() < after.oldestRevision() ? null : after.findRevision(outcome.revision());
-        return Written.of(outcome, !outcome.changed() ? List.of() : made == null ? null : made.changes());
+        return Written.of(outcome, !outcome.changed() ? List.of() : made == null ? null : made.changes(),
+                outcome.changed() && made != null ? after.planEvents(outcome.revision()) : List.of());
+    }
+
+    private static Written ofDryRun(Outcome.RolledBack outcome, Target.EarlierRevision to, Basis before) {
+        List<PropertyChange> changes = List.copyOf(before.stored().back(to.revision(), to.prefix(), before.now()));
+        Revision preview = new Revision(outcome.revision(), "", before.now().wall(), null, changes);
+        return Written.of(outcome, InternalNames.without(changes), PlanEvent.in(preview, before.now().logMillis()));
     }
 
     /** Those of properties only. */

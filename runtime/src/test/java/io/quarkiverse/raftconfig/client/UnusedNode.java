@@ -7,6 +7,7 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.Position;
@@ -112,6 +113,11 @@ abstract class UnusedNode implements Node, Cluster {
     @Override
     public ConductedTrial.@Nullable Failure failedTrial(long proposal) {
         return null;
+    }
+
+    @Override
+    public boolean wasTried(Revision revision) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

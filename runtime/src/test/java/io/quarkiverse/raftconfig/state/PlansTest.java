@@ -206,7 +206,12 @@ class PlansTest {
         apply(Objects.requireNonNull(shortened).transaction());
         assertThat(Due.afterStop(state.published(), clocks(stopped), state.published().revision())).isNull();
 
-        // then it ends after the rest of the hour, also if the next leader has another clock
+        // then the history shows that as the leader's work
+        VisibleState history = state.published().visible();
+        assertThat(history.isByLeader(history.revision())).isTrue();
+        assertThat(history.isByLeader(history.revision() - 1)).isFalse();
+
+        // and it ends after the rest of the hour, also if the next leader has another clock
         aheadMillis = 0;
         assertThat(due(state.published(), clocks(stopped + 599))).isNull();
         makeAllDue(stopped + 601);

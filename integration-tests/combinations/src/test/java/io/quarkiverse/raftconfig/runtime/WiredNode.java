@@ -145,7 +145,7 @@ public final class WiredNode {
                 new OnLoop(loop::execute), 100);
         api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), usages, values, build, parts,
                 WatchTimes.DEFAULTS,
-                new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true), new DiskSpace(null),
+                new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null), new DiskSpace(null),
                 new ExtensionVersion("test"));
         InquiryAnswers answers = new InquiryAnswers(node, encryption, parts,
                 inquiry -> new InquiryChecks(inquiry, checks, usages, profiles, true), loop::execute,

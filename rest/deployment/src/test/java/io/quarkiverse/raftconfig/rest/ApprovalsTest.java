@@ -442,6 +442,54 @@ class ApprovalsTest {
         approve("ben", proposal).statusCode(200);
     }
 
+    @Test
+    void aRollbackSaysThatOnlyAnAdministratorCanApproveIt() {
+        // given a listed property, and a log level
+        Map<String, Long> back = Map.of("toRevision", store.put("shop.fee", "4").revision());
+        store.put("shop.fee", "5");
+        store.put("quarkus.log.level", "INFO");
+
+        // then the dry run and the proposal name the log level
+        by("root").contentType("application/json").body(back).post(API + "rollbacks?dryRun=true").then()
+                .body("changes.findAll { it.needsAdmin }.name", equalTo(List.of("quarkus.log.level")));
+        long proposal = proposed(by("root").contentType("application/json").body(back).post(API + "rollbacks").then()
+                .body("proposal.needsAdminFor", equalTo(List.of("quarkus.log.level"))));
+        approve("ben", proposal).statusCode(403);
+        by("root").delete(API + "proposals/" + proposal).then().statusCode(200);
+
+        // and the form for emergencies works
+        by("root").contentType("application/json").body(back).post(API + "rollbacks?approval=none&comment=Night").then()
+                .statusCode(201);
+        by("ben").get(FEE).then().body("value", equalTo("4")).body("comment", equalTo("without approval: Night"));
+    }
+
+    @Test
+    void aRollbackListsThePlansThatItBringsBack() {
+        text("1").put(API + "properties/other?at=1d").then().statusCode(202);
+        Map<String, Long> back = Map.of("toRevision", store.snapshot().revision());
+        store.cancelPlanned("other");
+
+        for (String dryRun : List.of("true", "false")) {
+            by("ann").contentType("application/json").body(back).post(API + "rollbacks?dryRun=" + dryRun).then()
+                    .body("changes", empty()).body("plans.name", equalTo(List.of("other")))
+                    .body("plans[0].event", equalTo("PLANNED"));
+        }
+    }
+
+    @Test
+    void aProposalSaysWhatHasOutdatedItAndTheHistoryHowItEnded() {
+        long proposal = proposed(by("ann").contentType("application/merge-patch+json")
+                .body("{\"shop.fee\": \"5\", \"other\": \"1\"}").patch(API + "properties").then());
+        store.put("other", "2");
+
+        by("ben").get(API + "proposals").then().body("proposals[0].changedSince", equalTo(List.of("other")));
+        by("ben").delete(API + "proposals/" + proposal + "?comment=Late").then().statusCode(200);
+
+        by("rae").get(API + "revisions").then().body("revisions[0].proposal.event", equalTo("rejected"))
+                .body("revisions[0].proposal.by", equalTo("ann")).body("revisions[2].proposal.event", equalTo("proposed"))
+                .body("revisions[2].proposal.names", hasItem("shop.fee"));
+    }
+
     private static RequestSpecification text(String body) {
         return by("ann").contentType("text/plain").body(body);
     }

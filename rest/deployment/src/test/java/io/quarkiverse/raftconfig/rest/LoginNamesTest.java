@@ -30,7 +30,8 @@ class LoginNamesTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = Logins
             .required(new QuarkusUnitTest(), Map.of("ann", "raft-config-write", "root", "raft-config-admin"))
-            .withApplicationRoot(jar -> jar.addClasses(Logins.class, Login.class, Directory.class, Settings.class, Settings.Users.class))
+            .withApplicationRoot(
+                    jar -> jar.addClasses(Logins.class, Login.class, Directory.class, Settings.class, Settings.Users.class))
             .overrideConfigKey("login.realm", "${company.name:acme}")
             .overrideConfigKey("quarkus.raft-config.names.protected", "!login.greeting,!camel.*");
 

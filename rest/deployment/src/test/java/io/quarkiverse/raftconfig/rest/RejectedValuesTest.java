@@ -12,6 +12,7 @@ import static org.hamcrest.Matchers.not;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -120,7 +121,7 @@ class RejectedValuesTest {
 
     @Test
     void aLiveValueIsNamedOnlyToThoseWhoWriteItsOwnProperty() {
-        StalePlace stale = new StalePlace("bank.limit as int", "Exception", "bank.limit", name -> true);
+        StalePlace stale = new StalePlace("bank.limit as int", "Exception", "bank.limit", Set.of("bank.limit", "fees.limit"));
 
         assertThat(stale.among(List.of("%prod.bank.limit"))).extracting("place").isEqualTo("bank.limit as int");
         assertThat(stale.among(List.of("fees.limit"))).asString().contains("fees.limit").doesNotContain("bank");

@@ -93,6 +93,8 @@ class TrialApiTest {
         assertThat(store.get("payments.timeout-millis")).isEmpty();
 
         assertThat(write.join().value()).isEqualTo("200");
+        await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(
+                given().get(PROPERTY + "/history").jsonPath().getList("tried", Long.class)).contains(write.join().revision()));
         assertThat(pay()).isEqualTo("200");
         store.delete("payments.timeout-millis");
         await().atMost(ONE_MINUTE).until(() -> pay().equals("1000"));

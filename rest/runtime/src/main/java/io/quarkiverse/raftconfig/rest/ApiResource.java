@@ -80,7 +80,7 @@ public class ApiResource {
         this.rollbacks = new Rollbacks(writeResponses, client);
         this.plans = new PlanOperations(writeResponses, client);
         this.proposals = new Proposals(responses, writeResponses, client, node);
-        this.history = new HistoryReads(responses, client);
+        this.history = new HistoryReads(responses, client, node);
         this.files = new PropertyFiles(responses, writeResponses, client, shadows, usages.uses());
         this.watches = new WatchReads(responses, client, times);
         this.spring = new SpringReads(responses, client, shadows);

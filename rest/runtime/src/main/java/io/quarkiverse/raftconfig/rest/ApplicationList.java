@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -75,8 +76,11 @@ record ApplicationList(Node node) {
             instances.outdatedNodes().forEach(pending.putArray("nodes")::add);
             instances.outdated().byName().keySet().forEach(pending.putArray("names")::add);
             ArrayNode failed = view.putArray("failed");
-            instances.failed().forEach((place, count) -> failed.addObject().put("place", place.place())
-                    .put("reason", place.reason()).put("instances", count));
+            instances.failed().forEach((place, count) -> EffectViews.addIfAny(
+                    failed.addObject().put("place", place.place()).put("reason", place.reason()).put("instances", count),
+                    "names", instances.rejectedNames().getOrDefault(place, List.of())));
+            instances.startupValues().forEach(
+                    (node, values) -> view.withArray("startupValues").addObject().put("node", node).put("values", values));
         });
     }
 }

@@ -20,6 +20,8 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.name.NameRules;
+import io.quarkiverse.raftconfig.node.Cluster;
+import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Cursor;
@@ -36,9 +38,11 @@ import io.smallrye.mutiny.Uni;
 final class HistoryReads {
     private final Responses responses;
     private final ConfigClient client;
+    private final Node node;
     private final NameRules names;
 
-    HistoryReads(Responses responses, ConfigClient client) {
+    HistoryReads(Responses responses, ConfigClient client, Node node) {
+        this.node = node;
         this.responses = responses;
         this.client = client;
         this.names = client.rules().names();
@@ -57,8 +61,8 @@ final class HistoryReads {
                 throw Problem.notFound("There is no property " + name + ", and the history has none");
             }
             ObjectNode view = Json.object().put("name", name);
-            fill(view, state, before(cursor, revisions.stream()).map(it -> new Entry(it, List.of())), limit,
-                    it -> Views.propertyRevision(it.revision, names));
+            fill(view, state, before(cursor, revisions.stream()).map(it -> new Entry(it, List.of(), null)), limit,
+                    it -> withMaker(Views.propertyRevision(it.revision, names), it.revision, state));
             if (planned != null) {
                 view.set("planned", Views.planned(planned, names));
             }
@@ -82,7 +86,7 @@ final class HistoryReads {
                     .filter(it -> !it.at().isBefore(since) && it.at().isBefore(until))
                     .map(it -> Entry.of(it, prefix, state))
                     .filter(it -> prefix.isEmpty() || !it.revision.changes().isEmpty() || !it.plans.isEmpty());
-            fill(view, state, revisions, limit, this::view);
+            fill(view, state, revisions, limit, entry -> view(entry, state));
             return Responses.ok(view);
         });
     }
@@ -101,7 +105,7 @@ final class HistoryReads {
             if (found == null) {
                 throw noSuchRevision(revision, state);
             }
-            return Responses.ok(view(Entry.of(found, "", state)));
+            return Responses.ok(view(Entry.of(found, "", state), state));
         });
     }
 
@@ -146,6 +150,7 @@ final class HistoryReads {
             Function<Entry, ObjectNode> each) {
         view.put("revision", state.revision()).put("oldestRevision", state.oldestRevision());
         ArrayNode list = view.putArray("revisions");
+        Cluster cluster = node.cluster();
         long bytes = 0;
         for (Entry entry : newestFirst.limit(limit + 1).toList()) {
             if (list.size() == limit || bytes > Views.PAGE_BYTES) {
@@ -154,6 +159,11 @@ final class HistoryReads {
                 return;
             }
             list.add(each.apply(entry));
+            // Not a field of the revision, which is the same on all nodes.
+            if (cluster != null && cluster.wasTried(entry.revision)) {
+                view.withArray("tried").add(entry.revision.revision());
+            }
+            bytes += entry.proposal == null ? 0 : entry.proposal.names().stream().mapToLong(String::length).sum();
             bytes += Views.sizeBytes(entry.revision.changes(), names)
                     + entry.plans.stream().mapToLong(it -> Views.sizeBytes(it.plan(), names)).sum();
         }
@@ -164,8 +174,20 @@ final class HistoryReads {
         return newestFirst.filter(it -> cursor == null || it.revision() < cursor.revision());
     }
 
-    private ObjectNode view(Entry entry) {
-        ObjectNode view = Views.revision(entry.revision, names);
+    private static ObjectNode withMaker(ObjectNode view, Revision revision, VisibleState state) {
+        return state.isByLeader(revision.revision()) ? view.put("byLeader", true) : view;
+    }
+
+    private ObjectNode view(Entry entry, VisibleState state) {
+        ObjectNode view = withMaker(Views.revision(entry.revision, names), entry.revision, state);
+        Proposal proposal = entry.proposal;
+        if (proposal != null) {
+            String event = proposal.revision() == entry.revision.revision() ? "proposed"
+                    : Proposals.outcome(entry.revision).orElse("removed");
+            ArrayNode list = view.putObject("proposal").put("revision", proposal.revision()).put("by", proposal.by())
+                    .put("event", event).putArray("names");
+            proposal.names().stream().distinct().forEach(list::add);
+        }
         if (!entry.plans.isEmpty()) {
             ArrayNode list = view.putArray("plans");
             entry.plans.forEach(it -> list.add(Views.event(it, names)));
@@ -173,13 +195,17 @@ final class HistoryReads {
         return view;
     }
 
-    /** A revision, and what it has done to plans. */
-    private record Entry(Revision revision, List<PlanEvent> plans) {
+    /** A revision, what it has done to plans, and the proposal that it has made or ended. */
+    private record Entry(Revision revision, List<PlanEvent> plans, @Nullable Proposal proposal) {
         /** Only what concerns names with this prefix. */
         static Entry of(Revision whole, String prefix, VisibleState state) {
             List<PropertyChange> changes = whole.changes().stream().filter(it -> it.name().startsWith(prefix)).toList();
+            Proposal made = state.proposalMadeAt(whole.revision());
+            Proposal proposal = made == null ? state.proposalEndedAt(whole.revision()) : made;
+            boolean isBelow = proposal != null && proposal.names().stream().allMatch(name -> name.startsWith(prefix));
             return new Entry(new Revision(whole.revision(), whole.by(), whole.at(), whole.comment(), changes), state
-                    .planEvents(whole.revision()).stream().filter(it -> it.plan().name().startsWith(prefix)).toList());
+                    .planEvents(whole.revision()).stream().filter(it -> it.plan().name().startsWith(prefix)).toList(),
+                    isBelow ? proposal : null);
         }
     }
 }

@@ -130,10 +130,7 @@ final class PropertyWrites {
 
     /** @param comment in the body */
     private static Transaction transaction(WriteRequest request, @Nullable String comment, List<Change> changes) {
-        if (comment != null && request.comment() != null) {
-            throw Problem.invalid("comment", "must be either in the query or in the body");
-        }
-        return request.transaction(comment == null ? request.comment() : comment, changes);
+        return request.transaction(request.commentOr(comment), changes);
     }
 
     /** @param response unless the write waits for an approval */

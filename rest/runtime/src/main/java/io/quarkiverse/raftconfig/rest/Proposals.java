@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.client.ConfigClient;
@@ -75,11 +76,15 @@ final class Proposals {
         }));
     }
 
-    /** Empty if it was neither approved, rejected nor withdrawn, but rolled back. */
     private static Optional<ObjectNode> ended(Proposal.Ended ended) {
-        String comment = Objects.requireNonNullElse(ended.end().comment(), "");
+        return outcome(ended.end()).map(outcome -> Views.ended(ended, outcome));
+    }
+
+    /** What {@code end} has done to a proposal. Empty if it was neither approved, rejected nor withdrawn, but rolled back. */
+    static Optional<String> outcome(Revision end) {
+        String comment = Objects.requireNonNullElse(end.comment(), "");
         return Stream.of(APPROVED, REJECTED, WITHDRAWN).filter(comment::startsWith).findFirst()
-                .map(it -> Views.ended(ended, it.equals(APPROVED) ? "approved" : it));
+                .map(it -> it.equals(APPROVED) ? "approved" : it);
     }
 
     private ObjectNode withFailedTrial(ObjectNode view, long proposal) {

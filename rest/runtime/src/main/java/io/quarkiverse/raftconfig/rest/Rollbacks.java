@@ -7,12 +7,16 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.client.ConfigClient;
+import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.state.Outcome;
+import io.quarkiverse.raftconfig.state.PlanEvent;
+import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.write.Target;
 import io.quarkiverse.raftconfig.write.Write;
 import io.quarkiverse.raftconfig.write.Written;
@@ -33,7 +37,7 @@ final class Rollbacks {
     Uni<ResponseBuilder> rollBack(Call call) {
         ObjectNode body = call.json();
         Checks checks = call.checks();
-        WriteRequest request = WriteRequest.of(call, "dryRun", "await", "approval");
+        WriteRequest request = WriteRequest.of(call, "dryRun", "await", "approval", "comment");
         request.rejectIfNoneMatch(checks);
         checks.knownFields(body, "", "comment", "prefix", "toRevision");
         if (!Json.isNumber(body.path("toRevision"), 0)) {
@@ -48,8 +52,8 @@ final class Rollbacks {
         Caller.of(call).requireWriteBelow(prefix);
         call.throwIfInvalid();
         long toRevision = body.path("toRevision").longValue();
-        Write write = request
-                .write(Write.Kind.ROLLBACK, request.transaction(comment, List.of()).expecting(request.matchedRevision()))
+        Transaction transaction = request.transaction(request.commentOr(comment), List.of());
+        Write write = request.write(Write.Kind.ROLLBACK, transaction.expecting(request.matchedRevision()))
                 .about(new Target.EarlierRevision(toRevision, prefix));
         // The response may be as large as an import.
         return client.write(write).emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(written -> written.proposal() == null
@@ -62,6 +66,10 @@ final class Rollbacks {
         ObjectNode view = Json.object().put("revision", outcome.revision()).put("toRevision", toRevision);
         if (written.rolledBack() != null) {
             writeResponses.addChanges(view, written.rolledBack(), written.verdicts());
+        }
+        NameRules names = client.rules().names();
+        for (PlanEvent event : written.plans()) {
+            view.withArray("plans").add(Views.addApproval(Views.event(event, names), event.plan().name(), names));
         }
         return writeResponses.response(request, written, outcome.changed() ? 201 : 200, outcome.revision(), view);
     }

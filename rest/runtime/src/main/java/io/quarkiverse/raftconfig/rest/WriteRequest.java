@@ -13,6 +13,7 @@ import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.ETags;
+import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.state.StampedCommand;
 import io.quarkiverse.raftconfig.state.Transaction;
@@ -138,6 +139,15 @@ record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, bool
     /** A transaction by this caller, with the key of this request. */
     Transaction transaction(@Nullable String why, List<Change> changes) {
         return new Transaction(caller.name(), why, idempotencyKey, changes);
+    }
+
+    /** The comment in the query, or else that in the body. */
+    @Nullable
+    String commentOr(@Nullable String inBody) {
+        if (inBody != null && comment != null) {
+            throw Problem.invalid("comment", "must be either in the query or in the body");
+        }
+        return inBody == null ? comment : inBody;
     }
 
     boolean matchesAnyRevision() {

@@ -113,9 +113,7 @@ final class WriteResponses {
 
     private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write, Shadows.@Nullable Winner winner) {
         write.add(view, name, winner);
-        if (names.needsApproval(name)) {
-            view.put("needsApproval", true);
-        }
+        Views.addApproval(view, name, names);
         return rules.needsTrial(name) ? view.put("needsTrial", true) : view;
     }
 

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.follow.Frame;
 import io.quarkiverse.raftconfig.follow.Frame.Step;
 import io.quarkiverse.raftconfig.follow.Tally;
@@ -92,6 +93,10 @@ public final class ParticipantHost {
 
     public synchronized ConductedTrial.@Nullable Failure failureOf(long proposal) {
         return notes.failureOf(proposal);
+    }
+
+    public synchronized boolean wasTried(Revision revision) {
+        return notes.wasTried(revision);
     }
 
     private synchronized void tick() {

@@ -2,11 +2,13 @@ package io.quarkiverse.raftconfig.node.trial;
 
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.follow.Frame;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.name.PropertyName;
@@ -16,10 +18,13 @@ import io.quarkiverse.raftconfig.trial.Judge.Phase;
  * What people can learn about trials from this node. It logs those that it conducts, and those whose values its application
  * uses: if requests fail meanwhile, the log has the reason. Trials that a node of an earlier version conducts are not logged.
  * <p>
- * It also remembers why the trials of proposals have failed. Not thread-safe.
+ * It also remembers why the trials of proposals have failed, and which revisions were tried. Not thread-safe.
  */
 final class TrialNotes {
     private static final int FAILURES_MAX = 100;
+    /** As many as the history keeps by default. */
+    private static final int REVISIONS_MAX = 1_000;
+    private static final int NAMES_MAX = 10;
 
     private final String node;
     /** The trial that was logged last; null after its end. */
@@ -27,6 +32,8 @@ final class TrialNotes {
     private Frame.@Nullable About about;
     private boolean isTrying;
     private final Map<Long, ConductedTrial.Failure> failures = new LinkedHashMap<>();
+    /** By revision, the first names of its trial. */
+    private final Map<Long, List<String>> triedNames = new LinkedHashMap<>();
 
     TrialNotes(String node) {
         this.node = node;
@@ -68,6 +75,8 @@ final class TrialNotes {
         if (its == null) {
             return;
         } else if (over.revision() > 0) {
+            triedNames.putIfAbsent(over.revision(), its.names().stream().limit(NAMES_MAX).toList());
+            triedNames.keySet().removeIf(it -> triedNames.size() > REVISIONS_MAX);
             if (isLogged) {
                 RaftConfigLog.LOG.trialSucceeded(names(its), who(its), over.revision());
                 forget();
@@ -95,6 +104,12 @@ final class TrialNotes {
 
     ConductedTrial.@Nullable Failure failureOf(long proposal) {
         return failures.get(proposal);
+    }
+
+    boolean wasTried(Revision revision) {
+        // A trial whose write has changed nothing ends with the revision of another write.
+        List<String> names = triedNames.get(revision.revision());
+        return names != null && revision.changes().stream().anyMatch(change -> names.contains(change.name()));
     }
 
     private static String names(Frame.About its) {

@@ -729,6 +729,7 @@ paths:
         Restores all properties, or those with a prefix, as a new revision. To restore the value of a secret, send `If-Match`.
       parameters:
         - $ref: '#/components/parameters/RaftConfigApproval'
+        - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigDryRun'
         - $ref: '#/components/parameters/RaftConfigAwait'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -2346,7 +2347,18 @@ components:
           items:
             type: object
             required: [place, reason, instances]
-            properties: {place: {type: string}, reason: {type: string}, instances: {type: integer, format: int64}}
+            properties:
+              place: {type: string}
+              reason: {type: string}
+              instances: {type: integer, format: int64}
+              names: {type: array, description: 'Up to 20 properties that it rejects, without profiles. Missing if unknown.', items: {type: string}}
+        startupValues:
+          type: array
+          description: Up to 20 instances that see no changes, because they were started with `startup.values`. Missing if there are none.
+          items:
+            type: object
+            required: [node, values]
+            properties: {node: {type: string}, values: {type: string, description: '`none`, or a revision.'}}
     RaftConfigApplicationProperties:
       type: object
       required: [build, revision, properties]
@@ -2392,6 +2404,16 @@ components:
     RaftConfigNeedsTrial:
       type: boolean
       description: '`true` in responses to writes if `names.trial` has the property, otherwise missing: a new value needs a trial.'
+    RaftConfigByLeader:
+      type: boolean
+      description: '`true` if the leader has written it for a plan, otherwise missing. Then `by` is who planned it.'
+    RaftConfigTried:
+      type: array
+      description: The revisions on this page whose trial this member has seen since its start. Missing if there are none.
+      items: {type: integer, format: int64}
+    RaftConfigNeedsAdmin:
+      type: boolean
+      description: '`true` if approvals are on, and only an administrator could approve a write with this name. Otherwise missing.'
     RaftConfigNeedsApproval:
       type: boolean
       description: >-
@@ -2446,6 +2468,11 @@ components:
         begins: {type: [string, 'null'], description: 'When the change begins: a time, or a duration from the approval on.'}
         ends: {type: [string, 'null'], description: 'When the earlier values return: a time, or a duration from the begin on.'}
         outdated: {type: boolean, description: 'Whether one of its properties has changed since. Then it can only be removed.'}
+        changedSince: {type: array, description: Its properties that have changed since. Missing if there are none., items: {type: string}}
+        needsAdminFor:
+          type: array
+          description: Its properties that only administrators may write, so that its approver must be one. Missing if there are none.
+          items: {type: string}
         failedTrial:
           type: object
           description: >-
@@ -2513,6 +2540,7 @@ components:
         usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
+        needsAdmin: {$ref: '#/components/schemas/RaftConfigNeedsAdmin'}
         shadowedBy:
           type: [object, 'null']
           description: >-
@@ -2557,8 +2585,10 @@ components:
         event:
           type: string
           enum: [PLANNED, MADE, CANCELLED, DROPPED]
-          description: Only in a revision, what it has done to the plan.
+          description: Only in a revision or a rollback, what it has done to the plan.
         reason: {type: string, description: 'Only if the leader has dropped it, why.'}
+        needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
+        needsAdmin: {$ref: '#/components/schemas/RaftConfigNeedsAdmin'}
         droppedAt: {type: string, format: date-time, description: 'Only in `dropped`, when that happened.'}
         droppedRevision: {type: integer, format: int64, description: 'Only in `dropped`, the revision that has dropped it.'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
@@ -2745,6 +2775,7 @@ components:
         usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
+        needsAdmin: {$ref: '#/components/schemas/RaftConfigNeedsAdmin'}
         trial: {$ref: '#/components/schemas/RaftConfigTrialStep'}
         planned: {$ref: '#/components/schemas/RaftConfigPlanned'}
         cancelled: {$ref: '#/components/schemas/RaftConfigCancelled'}
@@ -2779,6 +2810,7 @@ components:
         usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
+        needsAdmin: {$ref: '#/components/schemas/RaftConfigNeedsAdmin'}
         shadowedBy:
           type: object
           description: In responses to writes, what the application on this node uses instead of the new value; missing if there is none.
@@ -2793,6 +2825,7 @@ components:
       properties:
         revision: {type: integer, format: int64}
         by: {type: string, description: Who made the change; empty if unknown.}
+        byLeader: {$ref: '#/components/schemas/RaftConfigByLeader'}
         at: {type: string, format: date-time, description: The time of the change.}
         comment: {type: [string, 'null'], description: 'The comment of the change, if it had one.'}
         changes: {type: array, items: {$ref: '#/components/schemas/RaftConfigChange'}}
@@ -2800,6 +2833,15 @@ components:
           type: array
           description: What the revision has planned, made, cancelled or dropped. Missing if it concerns no plan, and in the events of a watch.
           items: {$ref: '#/components/schemas/RaftConfigPlanned'}
+        proposal:
+          type: object
+          description: The proposal that the revision has made or ended. Missing for none, and in the events of a watch.
+          required: [revision, by, event, names]
+          properties:
+            revision: {type: integer, format: int64}
+            by: {type: string, description: Its author.}
+            event: {type: string, enum: [proposed, approved, rejected, withdrawn, removed]}
+            names: {type: array, items: {type: string}}
     RaftConfigRevisions:
       type: object
       required: [revision, oldestRevision, revisions]
@@ -2807,6 +2849,7 @@ components:
         revision: {type: integer, format: int64, description: The newest revision.}
         oldestRevision: {type: integer, format: int64, description: The oldest revision that is kept.}
         revisions: {type: array, items: {$ref: '#/components/schemas/RaftConfigRevisionMade'}}
+        tried: {$ref: '#/components/schemas/RaftConfigTried'}
         next: {type: string, description: Send this as `after` to get the next page; missing on the last page.}
     RaftConfigPropertyRevision:
       type: object
@@ -2814,6 +2857,7 @@ components:
       properties:
         revision: {type: integer, format: int64}
         by: {type: string, description: Who made the change; empty if unknown.}
+        byLeader: {$ref: '#/components/schemas/RaftConfigByLeader'}
         at: {type: string, format: date-time, description: The time of the change.}
         comment: {type: [string, 'null'], description: 'The comment of the change, if it had one.'}
         type: {type: string, enum: [NEW, UPDATE, REMOVE]}
@@ -2831,6 +2875,7 @@ components:
         proposal: {type: integer, format: int64, description: 'The newest proposal that would change it, otherwise missing.'}
         planned: {$ref: '#/components/schemas/RaftConfigPlanned'}
         revisions: {type: array, items: {$ref: '#/components/schemas/RaftConfigPropertyRevision'}}
+        tried: {$ref: '#/components/schemas/RaftConfigTried'}
         next: {type: string, description: Send this as `after` to get the next page; missing on the last page.}
     RaftConfigDiff:
       type: object
@@ -2883,6 +2928,10 @@ components:
           type: array
           description: Missing if the request is repeated after its revision was dropped from the history.
           items: {$ref: '#/components/schemas/RaftConfigChange'}
+        plans:
+          type: array
+          description: The plans that it brings back (`PLANNED`) or cancels. Missing if there are none.
+          items: {$ref: '#/components/schemas/RaftConfigPlanned'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
         partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
         startProblems: {$ref: '#/components/schemas/RaftConfigStartProblems'}
@@ -3052,6 +3101,7 @@ components:
           type: array
           items: {type: string}
           description: The live values, beans and settings of this instance that keep earlier values, because they can't use the present ones.
+        startupValues: {type: string, description: 'The setting `startup.values`: `none`, or a revision. Missing if it is `all`.'}
         caughtUp:
           type: boolean
           description: Whether this node has applied everything that was committed before it started or lost its leader.

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param profiles that are active, after the setting {@code application}; the first one wins
  * @param color of this environment, as in CSS
  * @param otherValues whether values of other config sources are shown
+ * @param startupValues the setting {@code startup.values}; null if it is {@code all}
  */
-public record ConsoleSettings(String application, List<String> profiles, @Nullable String color, boolean otherValues) {
+public record ConsoleSettings(String application, List<String> profiles, @Nullable String color, boolean otherValues,
+        @Nullable String startupValues) {
 }

@@ -113,6 +113,9 @@ public final class StatusReads {
                 .put("place", status.place().name())
                 .put("waitingFor", status.waitingFor());
         parts.stale().stream().map(StalePlace::description).forEach(view.putArray("stale")::add);
+        if (settings.startupValues() != null) {
+            view.put("startupValues", settings.startupValues());
+        }
         ObjectNode application = view.putObject("application").put("name", settings.application()).put("color",
                 settings.color());
         settings.profiles().forEach(application.putArray("profiles")::add);

@@ -117,12 +117,23 @@ public final class Views {
                 .put("droppedRevision", event.revision());
     }
 
+    /** Adds whether a change of {@code name} needs approval, and whether a write with it needs an administrator's. */
+    public static ObjectNode addApproval(ObjectNode view, String name, NameRules rules) {
+        if (rules.needsApproval(name)) {
+            view.put("needsApproval", true);
+        }
+        return rules.haveApprovals() && rules.isForAdministrators(name) ? view.put("needsAdmin", true) : view;
+    }
+
     /** What waits for approval, compared with the present values in {@code state}. */
     public static ObjectNode proposal(Proposal proposal, VisibleState state, NameRules rules) {
         Proposal.Options options = proposal.options();
         ObjectNode view = Json.object().put("revision", proposal.revision()).put("by", proposal.by())
                 .put("at", proposal.at().toString()).put("comment", proposal.comment()).put("trial", options.trial())
                 .put("begins", options.begins()).put("ends", options.ends()).put("outdated", !state.holds(proposal));
+        state.changedSince(proposal).forEach(name -> view.withArray("changedSince").add(name));
+        proposal.names().stream().filter(rules::isForAdministrators).distinct()
+                .forEach(name -> view.withArray("needsAdminFor").add(name));
         ArrayNode changes = view.putArray("changes");
         Proposal.Difference difference = state.differenceOf(proposal);
         difference.changes().forEach(it -> changes.add(change(it, rules)));

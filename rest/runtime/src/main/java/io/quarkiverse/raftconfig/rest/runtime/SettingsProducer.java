@@ -50,7 +50,8 @@ public class SettingsProducer {
                 .or(() -> ConfigProvider.getConfig().getOptionalValue("quarkus.application.name", String.class))
                 .orElse("application");
         List<String> profiles = Stream.concat(named.stream(), ConfigUtils.getProfiles().stream()).distinct().toList();
-        return new ConsoleSettings(application, profiles, console.color().orElse(null), console.otherValues());
+        return new ConsoleSettings(application, profiles, console.color().orElse(null), console.otherValues(),
+                RaftConfigHolder.startupValues().orElse(null));
     }
 
     @Produces
