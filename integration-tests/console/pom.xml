@@ -41,6 +41,10 @@
             <artifactId>quarkus-cache</artifactId>
         </dependency>
 
+        <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-scheduler</artifactId>
+        </dependency>
         <!-- Runs the nodes. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
@@ -103,6 +107,7 @@
                     </environmentVariables>
                     <systemPropertyVariables>
                         <console.app>${project.build.directory}/quarkus-app/quarkus-run.jar</console.app>
+                        <console.store>${project.basedir}/../../store/target/quarkus-app/quarkus-run.jar</console.store>
                         <console.directory>${project.build.directory}/clusters</console.directory>
                         <console.pictures>${console.pictures}</console.pictures>
                     </systemPropertyVariables>
@@ -124,6 +129,20 @@
                     <artifactId>driver-bundle</artifactId>
                     <version>${playwright.version}</version>
                     <scope>test</scope>
+                </dependency>
+                <!-- Makes Maven build it first. -->
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-store</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
                 </dependency>
             </dependencies>
             <build>

@@ -173,7 +173,7 @@ class ConsoleApprovalsIT {
 
         // and to undo it is a proposal again
         alice.page().locator(".past > li").first().getByText("Undo this change").click();
-        alice.dialogButton("Undo").click();
+        alice.dialogButton("Propose").click();
         alice.sees("Proposed.");
         assertThat(proposal(alice, "payments.open")).containsText("no → yes");
     }

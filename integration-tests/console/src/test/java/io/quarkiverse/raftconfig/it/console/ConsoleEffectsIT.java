@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
 /** The page says if a value does not reach the application: not before a restart, or not under this name. */
 class ConsoleEffectsIT {
     private static final String THANKS = "receipt.thanks";
+    private static final String STARTUP_VALUES = "QUARKUS_RAFT_CONFIG_STARTUP_VALUES";
     private static final String HOST = "QUARKUS_RAFT_CONFIG_FOLLOWERS_HOST";
     private static final String PORT = "QUARKUS_RAFT_CONFIG_FOLLOWERS_PORT";
     /** The page asks the nodes again after some seconds. */
@@ -82,6 +83,54 @@ class ConsoleEffectsIT {
         draft(alice, "shop.opening-hours");
         alice.sees("Is it spelled correctly?");
         alice.doesNotSee("Did you mean");
+    }
+
+    @Test
+    void aMemberWithStartupValuesDoesNotClaimThePresentValue() {
+        // given a member that was started with the revision before a change
+        Nodes nodes = CONSOLE.nodes();
+        nodes.put("bob", "warehouse.zone", "Asia/Tokyo");
+        String revision = nodes.request(nodes.any(), "GET", "properties/warehouse.zone", null).json().path("revision").asText();
+        nodes.put("bob", "warehouse.zone", "Asia/Seoul");
+        Replica member = nodes.others().get(0);
+        nodes.deploy(member, STARTUP_VALUES, revision);
+        try {
+            // then the console of another member says so
+            Visitor alice = CONSOLE.visitor("alice");
+            alice.select("warehouse.zone");
+            alice.sees(member.id() + " was started with startup.values=" + revision);
+            alice.sees(member.id() + " uses an earlier value, because of startup.values");
+            assertThat(alice.page().getByText("uses this value")).hasCount(2);
+        } finally {
+            nodes.deploy(member, STARTUP_VALUES, null);
+            nodes.request(nodes.any(), "DELETE", "properties/warehouse.zone", null);
+        }
+    }
+
+    @Test
+    void aStoreWithOneApplicationShowsItsFailedBeanToo() {
+        Nodes nodes = CONSOLE.nodes();
+        Visitor alice = CONSOLE.visitor("alice");
+        alice.select("warehouse.zone");
+        alice.doesNotSee("Overview");
+
+        nodes.put("bob", "warehouse.zone", "Nowhere");
+        alice.sees("The application has rejected a value.");
+        alice.find(".failure", "has failed on 3 of 3 instances").getByText("Undo this change").click();
+        alice.dialogButton("Undo").click();
+
+        alice.doesNotSee("has rejected");
+    }
+
+    @Test
+    void settingsThatNobodyHasSetAreBehindTheirClient() {
+        Visitor alice = CONSOLE.visitor("alice");
+        assertThat(alice.page().locator(".line").first()).isVisible();
+        alice.doesNotSee("followRedirects");
+
+        alice.page().getByLabel("Search properties").fill("followRedirects");
+
+        assertThat(alice.page().locator(".line .name")).hasText(new String[] { "bank/mp-rest", "followRedirects" });
     }
 
     private static void draft(Visitor visitor, String name) {

@@ -284,7 +284,7 @@ class ConsoleHistoryIT {
         Locator remove = alice.page().getByLabel("Remove the properties that the file does not have");
         drop(alice, "first.properties", "option.first=1\n");
         remove.check();
-        assertThat(alice.page().getByText("option.kept")).isVisible();
+        assertThat(alice.page().locator(".changes").getByText("option.kept")).isVisible();
 
         // when she chooses another file, then nothing is removed
         drop(alice, "second.properties", "option.second=2\n");

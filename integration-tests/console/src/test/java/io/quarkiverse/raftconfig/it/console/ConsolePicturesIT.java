@@ -7,7 +7,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 
@@ -36,8 +35,7 @@ class ConsolePicturesIT {
             Visitor alice = CONSOLE.visitor("alice", nodes.followers().get(0), options);
             alice.select("shop.discount-percent");
             Locator search = alice.page().getByLabel("Search properties");
-            search.fill("quarkus");
-            alice.page().getByText("quarkus", new Page.GetByTextOptions().setExact(true)).click();
+
             search.fill("");
             search.blur();
             alice.page().getByRole(AriaRole.TREEITEM).nth(1).waitFor();

@@ -85,8 +85,8 @@ class ConsoleProfilesIT {
             Visitor bob = CONSOLE.visitor("bob", other, new Browser.NewContextOptions().setLocale("en-US"));
             bob.select("shop.banner");
             bob.sees("prod does not use the stored value: Sale");
-            bob.value().fill("Big sale");
-            bob.sees("prod does not use this value.");
+            bob.page().waitForResponse("**/transactions?*", () -> bob.value().fill("Big sale"));
+            assertThat(bob.page().getByText("prod does not use")).hasCount(1);
             bob.doesNotSee("The application uses a change at once.");
 
             // when that node is gone, then the others still say what they use

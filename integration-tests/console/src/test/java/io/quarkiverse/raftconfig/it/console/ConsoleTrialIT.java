@@ -28,6 +28,10 @@ class ConsoleTrialIT {
         seesInTime(alice, "[aria-current=step]", "All use it");
         seesInTime(alice, "[role=status]", "saved as revision");
         CONSOLE.nodes().allUse("30 % off");
+
+        // and the history shows that
+        alice.go("History");
+        seesInTime(alice, ".timeline > li", "tried first");
     }
 
     @Test

@@ -44,16 +44,24 @@ final class Nodes implements AutoCloseable {
                 Cluster.SMALL_JVM, 3);
         cluster.start();
         playwright = Playwright.create();
-        browser = playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium).setArgs(OPTIONS));
+        browser = launch(playwright, chromium);
+    }
+
+    static Nodes start() {
+        return new Nodes(chromium());
+    }
+
+    static Browser launch(Playwright playwright, Path chromium) {
+        return playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium).setArgs(OPTIONS));
     }
 
     /** Skips the test if no browser is installed. */
-    static Nodes start() {
+    static Path chromium() {
         Optional<Path> chromium = Stream.of(System.getenv("PATH").split(":"))
                 .flatMap(it -> Stream.of(Path.of(it, "chromium"), Path.of(it, "google-chrome"))).filter(Files::isExecutable)
                 .findFirst();
         Assumptions.assumeTrue(chromium.isPresent(), "Install Chromium (Debian: apt install chromium)");
-        return new Nodes(chromium.orElseThrow());
+        return chromium.orElseThrow();
     }
 
     Browser browser() {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 
 /** A user at a browser, who finds things by what they are called. */
@@ -30,6 +31,7 @@ final class Visitor {
         this.page = context.newPage();
         this.node = node;
         context.setDefaultTimeout(PATIENCE_MILLIS);
+        PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
         page.onPageError(errors::add);
         page.onDialog(dialog -> {
             errors.add("dialog: " + dialog.message());
@@ -41,6 +43,12 @@ final class Visitor {
     void logIn(String user) {
         page.navigate(node.resolve("/raft-config").toString());
         fillIn(user);
+    }
+
+    /** @param place in the console, such as {@code #/history}; empty for its first page */
+    Visitor open(String place) {
+        page.navigate(node.resolve("/raft-config/") + place.replace("%", "%25"));
+        return this;
     }
 
     /** Logs in on the login page, which is shown now. */
@@ -87,6 +95,15 @@ final class Visitor {
 
     Locator button(String name) {
         return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    Locator dialog() {
+        return page.getByRole(AriaRole.DIALOG);
+    }
+
+    /** The elements with this CSS selector that contain {@code text}. */
+    Locator find(String selector, String text) {
+        return page.locator(selector).filter(new Locator.FilterOptions().setHasText(text));
     }
 
     Locator dialogButton(String name) {

@@ -1,21 +1,26 @@
 import { html, nothing, render } from './lit/lit-html.js';
 import { ref } from './lit/directives/ref.js';
 import { Api, LoginNeeded, OtherUser, Problem, Unreachable } from './api.js';
+import { Applications } from './applications.js';
+import { Choice } from './choice.js';
 import { Cluster } from './cluster.js';
 import { conflict } from './conflict.js';
 import { Deployed } from './deployed.js';
 import { changeOf, Drafts } from './drafts.js';
 import { badge, banner, paint, tabTitle } from './environment.js';
+import { Failures } from './failures.js';
 import { Files } from './files.js';
 import { History } from './history.js';
 import { loginPage } from './login.js';
 import { News } from './news.js';
+import { Overview } from './overview.js';
 import { phrase } from './phrases.js';
 import { Plans } from './plans.js';
 import { Properties } from './properties-model.js';
 import { PropertiesPage } from './properties.js';
 import { Proposals } from './proposals.js';
 import { Review } from './review.js';
+import { Rollbacks } from './rollbacks.js';
 import { Session } from './session.js';
 import { language, t } from './texts.js';
 import { followTranslations } from './translations.js';
@@ -27,11 +32,15 @@ const TOAST_MILLIS = 10_000;
 export class App {
     api = new Api();
     properties = new Properties();
+    applications = new Applications(this);
+    choice = new Choice(this);
+    failures = new Failures(this);
     drafts = new Drafts(this);
     plans = new Plans(this);
     proposals = new Proposals(this);
     deployed = new Deployed(this);
     review = new Review(this);
+    rollbacks = new Rollbacks(this);
     history = new History(this);
     session = new Session(this);
     /** @type {string[]} the parts of the address after `#/` */
@@ -39,8 +48,12 @@ export class App {
 
     #files = new Files(this);
     #news = new News(this);
+    #overview = new Overview(this);
+    /** @type {string | undefined} the page without an address. It is chosen once, so that it never changes under the user */
+    #home;
     /** @type {Record<string, { render: () => unknown, enter?: () => void, refresh?: () => Promise<void> }>} */
     #pages = {
+        overview: this.#overview,
         properties: new PropertiesPage(this),
         history: this.history,
         cluster: new Cluster(this),
@@ -116,7 +129,7 @@ export class App {
      * @param {string} name
      */
     show(name) {
-        const address = `#/properties/${encodeURIComponent(name)}`;
+        const address = this.choice.address(name);
         if (location.hash === address) {
             this.enter();
             this.focus('value');
@@ -148,17 +161,25 @@ export class App {
 
     /** Lets the current page read what it shows. */
     enter() {
-        this.#page.enter?.();
+        this.choice.refresh();
+        this.#page?.enter?.();
     }
 
     /** Called every few seconds. */
     async refreshPage() {
         this.drafts.refresh();
-        await Promise.all([this.deployed.refresh(), this.proposals.refresh(), this.#page.refresh?.()]);
+        await Promise.all([this.deployed.refresh(), this.proposals.refresh(), this.#page?.refresh?.()]);
     }
 
+    /** Undefined until it is known whether several applications share the store. */
     get #page() {
-        return this.#pages[this.route[0]] ?? this.#pages.properties;
+        const isKnown = this.applications.isCurrent !== undefined && this.properties.loaded;
+        if (!this.#home && isKnown) {
+            this.#home = this.choice.isShared ? 'overview' : 'properties';
+            queueMicrotask(() => this.refreshPage().catch(() => {})); // It is repeated soon.
+        }
+        const name = Object.hasOwn(this.#pages, this.route[0]) ? this.route[0] : this.#home;
+        return name ? this.#pages[name] : undefined;
     }
 
     /**
@@ -231,11 +252,11 @@ export class App {
     /**
      * Reports that changes are made, or proposed.
      *
-     * @param {{ revision: number, proposal?: import('./proposals.js').Proposal }} made
+     * @param {{ revision: number, proposal?: import('./proposals.js').Proposal, startProblems?: unknown[] }} made
      * @param {string} [text] for those that are made
      */
-    async done({ revision, proposal }, text = t('saved', { revision })) {
-        await (proposal ? this.proposals.made(proposal) : this.say(text));
+    async done({ revision, proposal, startProblems }, text = t('saved', { revision })) {
+        await (proposal ? this.proposals.made(proposal) : this.say(startProblems ? `${text} ${t('startProblems')}` : text));
     }
 
     /**
@@ -281,7 +302,9 @@ export class App {
             isTriable: true,
             unused: reviewed.filter((draft) => draft.isUnused).map((draft) => draft.name),
             needsTrial: reviewed.some((draft) => draft.needsTrial),
-            needsApproval: reviewed.some((draft) => draft.needsApproval),
+            get checked() {
+                return left();
+            },
             isPlannable: true,
             apply: async (comment, options) => {
                 if (!(await drafts.save(names, comment, options))) {
@@ -309,9 +332,13 @@ export class App {
         const { text, undo } = this.#toast ?? {};
         return html`<link rel="stylesheet" href=${new URL('console.css', import.meta.url).href} />
             <div class="console" lang=${language}>
-                ${this.#header()} ${login ? nothing : [banner(status), this.#news.render()]}
+                ${this.#header()} ${login ? nothing : [banner(status), this.#overview.banners(), this.#news.render()]}
                 <main>
-                    ${login ? loginPage(this, login.token) : caller.read.length ? this.#page.render() : noRights(caller)}
+                    ${login
+                        ? loginPage(this, login.token)
+                        : caller.read.length
+                          ? (this.#page?.render() ?? html`<p class="notice muted">${t('loading')}</p>`)
+                          : noRights(caller)}
                 </main>
                 <div class="toasts">
                     <p class=${this.#toast ? 'toast' : 'toast away'} role="status">
@@ -339,8 +366,10 @@ export class App {
         // Nobody is logged in after a login has expired.
         const caller = login ? { name: '', read: [], logout: undefined } : this.session.caller;
         const proposed = this.proposals.size;
-        // Most applications need no approvals.
-        const pages = Object.entries(this.#pages).filter(([, page]) => page !== this.proposals || proposed || page === current);
+        // Most applications need no approvals, and have a store of their own.
+        const isUseful = (/** @type {unknown} */ page) =>
+            page === this.proposals ? proposed > 0 : page !== this.#overview || this.choice.isShared;
+        const pages = Object.entries(this.#pages).filter(([, page]) => page === current || isUseful(page));
         // Within the Dev UI, the title is not ours.
         if (environment && this.#root.host.parentElement === document.body) {
             document.title = tabTitle(environment);

@@ -26,6 +26,15 @@ export function allowed(declarations) {
 }
 
 /**
+ * @param {import('./properties-model.js').Declaration[]} declarations
+ * @param {string | null | undefined} value
+ * @returns {string} what follows the value; empty for most
+ */
+export function unit(declarations, value) {
+    return /^\d+$/.test(value ?? '') && declarations.some(({ allowed }) => allowed.includes('of milliseconds')) ? ' ms' : '';
+}
+
+/**
  * @param {string} type
  * @param {string[]} constraints
  * @returns {string[]}

@@ -9,6 +9,8 @@ const PAGE = 1_000;
 export class Deployed extends Part {
     /** The declarations for which they were read. They are replaced whenever the page is shown. */
     #read = new Map();
+    /** The revision for which those of another application were read. */
+    #revision = 0;
 
     /** Other values may have been deployed, because the connection to the node was lost. */
     outdate() {
@@ -16,13 +18,16 @@ export class Deployed extends Part {
     }
 
     async refresh() {
-        const { properties, session } = this.app;
+        const { choice, properties, route, session } = this.app;
         const { status, caller } = session;
         const names = properties.declared;
-        if (!status || !properties.loaded || this.#read === names) {
+        // Another application only says what overrides stored properties. It is asked only while the page shows that.
+        const isCurrent = this.#read === names && (!choice.other || this.#revision === properties.revision);
+        if (!status || !properties.loaded || isCurrent || (choice.other && (route[0] !== 'properties' || choice.problem))) {
             return;
         }
         this.#read = names;
+        this.#revision = properties.revision;
         // The responses have all stored properties below a prefix, so a large store is read in parts.
         const isSmall = properties.all.length < PAGE;
         const prefixes = caller.read.flatMap((prefix) => {
@@ -30,8 +35,12 @@ export class Deployed extends Part {
             return prefix || isSmall ? below.slice(0, 1).map(() => prefix) : below.map((name) => groupsAround(name)[0] ?? name);
         });
         try {
-            const lists = await Promise.all([...new Set(prefixes)].map((prefix) => this.#list(status.nodeId, prefix)));
-            if (this.#read === names) {
+            const lists = await Promise.all(
+                choice.other
+                    ? [this.#list(`applications/${encodeURIComponent(choice.name)}`, '', choice.build?.id)]
+                    : [...new Set(prefixes)].map((prefix) => this.#list(`nodes/${encodeURIComponent(status.nodeId)}`, prefix)),
+            );
+            if (this.#read === names && properties.declared === names) {
                 properties.deploy(lists.flat());
                 this.app.update();
             }
@@ -41,18 +50,21 @@ export class Deployed extends Part {
     }
 
     /**
-     * @param {string} node
+     * @param {string} path of a node or an application
      * @param {string} prefix
+     * @param {string} [build] of an application
      */
-    async #list(node, prefix) {
+    async #list(path, prefix, build) {
         const all = [];
         let after;
         do {
-            const query = { prefix, limit: PAGE, after };
-            const page = await this.app.api.get(`nodes/${encodeURIComponent(node)}/effective`, { query });
+            const query = { prefix, limit: PAGE, after, build };
+            const page = await this.app.api.get(`${path}/effective`, { query });
             // Nodes with an earlier version have neither.
             const others = [...(page.notStored ?? []), ...page.properties.map(instead)];
-            all.push(...others.map((it) => ({ ...it, overrides: it.ordinal > (page.ordinal ?? Infinity) })));
+            all.push(
+                ...others.map((it) => ({ ...it, overrides: build !== undefined || it.ordinal > (page.ordinal ?? Infinity) })),
+            );
             after = page.next;
         } while (after);
         return all;

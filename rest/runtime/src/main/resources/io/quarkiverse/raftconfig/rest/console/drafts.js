@@ -1,4 +1,5 @@
 import { isTemporary, Problem } from './api.js';
+import { missingChecks } from './effects.js';
 import { Part } from './part.js';
 import { dateTime } from './parts.js';
 import { violations } from './problems.js';
@@ -18,6 +19,8 @@ import { make } from './writes.js';
  * @property {boolean} [isInvalid] whether the application can't use the value
  * @property {boolean} [needsTrial] whether it must be tried before it is saved
  * @property {boolean} [needsApproval] whether a second person has to approve it
+ * @property {boolean} [needsAdmin] whether that person must be an administrator
+ * @property {import('./effects.js').User[]} [usedBy]
  * @property {boolean} [isUnused] whether the application does not declare the property
  * @property {string} [note] what is worth knowing before it is saved
  * @property {Rejected} [rejected] the last check or write, if it failed
@@ -137,6 +140,8 @@ export class Drafts extends Part {
                 draft.note = this.#note(change, checked);
                 draft.needsTrial = change.needsTrial;
                 draft.needsApproval = change.needsApproval;
+                draft.needsAdmin = change.needsAdmin;
+                draft.usedBy = change.usedBy;
                 draft.isUnused = change.effect === 'unused';
                 // Only the application knows which new names are those of secrets.
                 draft.masked ||= change.masked ?? false;
@@ -163,30 +168,26 @@ export class Drafts extends Part {
     }
 
     /**
-     * @param {{ name: string, effect?: string, didYouMean?: string, usedBy?: { application: string }[] }} change
+     * @param {{ name: string, effect?: string, didYouMean?: string }} change
      * @param {{ unchecked?: string[], partlyChecked?: string[] }} checked the other applications that have not made all checks
      */
-    #note({ name, effect, didYouMean, usedBy }, { unchecked, partlyChecked }) {
-        const { properties, session } = this.app;
+    #note({ name, effect, didYouMean }, checked) {
+        const { choice, properties, session } = this.app;
         const notes = [];
-        const users = [...new Set(usedBy?.map((user) => user.application))];
-        if (users.length > (properties.isUsed(name) ? 1 : 0)) {
-            notes.push(t('usedBy', { applications: users.join(', ') }));
-        }
-        // The page of the property says anyway whether the application declares it, and when it uses a change.
-        if (effect && effect !== 'unused' && !properties.isUsed(name)) {
+        // The page of the property says anyway when the application uses a change, and if it does not use a stored value.
+        if (
+            effect &&
+            effect !== 'unused' &&
+            !properties.isUsed(name) &&
+            properties.get(name).revision === 0 &&
+            !choice.isShared
+        ) {
             notes.push(t('notUsed', { what: ownName(session) }));
         }
         if (didYouMean) {
             notes.push(t('didYouMean', { name: didYouMean }));
         }
-        if (unchecked?.length) {
-            notes.push(t('unchecked', { applications: unchecked.join(', ') }));
-        }
-        if (partlyChecked?.length) {
-            notes.push(t('partlyChecked', { applications: partlyChecked.join(', ') }));
-        }
-        return notes.join(' ');
+        return [...notes, ...missingChecks(checked)].join(' ');
     }
 
     /**
@@ -268,6 +269,7 @@ export class Drafts extends Part {
         const rejected = { names, revision: isAnswer ? this.app.properties.revision : -1 };
         for (const draft of drafts) {
             draft.rejected = rejected;
+            draft.usedBy = undefined;
             const own = found.filter((it) => it.name === draft.name);
             const isUntried = own.some((it) => it.isUntried);
             draft.needsTrial ||= isUntried;

@@ -3,6 +3,7 @@ import { keyed } from './lit/directives/keyed.js';
 import { conflict } from './conflict.js';
 import { allowed } from './constraints.js';
 import { changeOf } from './drafts.js';
+import { approvalNote, effects } from './effects.js';
 import { newElement } from './elements.js';
 import { valueField } from './field.js';
 import { groupsAround, segments } from './names.js';
@@ -17,8 +18,13 @@ const KEY = '(?:(?!\\.\\.)[ !#-\\[\\]-~])+';
 /** Begins new elements of maps and lists. */
 export class NewElements extends Part {
     render() {
-        const { properties, session } = this.app;
-        const all = properties.collections.filter(({ name }) => session.may('write', `${name}.`));
+        const { choice, properties, session } = this.app;
+        // An own list would replace the shared one, so a new element of that stays shared.
+        const isSharedList = (/** @type {string} */ name) =>
+            properties.all.some(({ stored }) => stored.name.startsWith(`${name}[`));
+        const all = properties.collections
+            .map(({ name, isList }) => ({ name: isList && isSharedList(name) ? name : choice.ownPrefix + name, isList }))
+            .filter(({ name }) => session.may('write', `${name}.`));
         return all.length === 0
             ? nothing
             : html`<h3>${t('newElement')}</h3>
@@ -50,6 +56,10 @@ export class ElementView extends Part {
         this.#name = name;
         this.#others = new Map();
         this.#added = new Set();
+        if (this.app.choice.other) {
+            // Other applications don't reveal their deployed values.
+            return;
+        }
         try {
             const { api, session } = this.app;
             const others = await api.get(`nodes/${encodeURIComponent(session.status.nodeId)}/effective`, {
@@ -167,7 +177,7 @@ export class ElementView extends Part {
                         ${t(changed.some((draft) => draft.needsApproval) ? 'propose' : 'save')}
                     </button>
                 </footer>
-                ${changed.some((draft) => draft.needsApproval) ? html`<p class="note">${t('needsApproval')}</p>` : nothing}
+                ${effects(this.app, changed)} ${approvalNote(changed)}
             </form>`;
     }
 

@@ -1,9 +1,10 @@
 import { html, nothing } from './lit/lit-html.js';
 import { Problem } from './api.js';
 import { now } from './clock.js';
+import { approvalNote, effects } from './effects.js';
 import { formatOf, lineHint } from './formats.js';
 import { Part } from './part.js';
-import { changeList, person, problem, time, whyField } from './parts.js';
+import { changeList, person, problem, some, time, whyField } from './parts.js';
 import { importProblem, worded } from './problems.js';
 import { t } from './texts.js';
 import { visible } from './visible.js';
@@ -11,6 +12,9 @@ import { visible } from './visible.js';
 /** @type {Record<string, string>} */
 const FORMATS = { properties: 'text/plain', yaml: 'application/yaml', json: 'application/json' };
 
+/** In the comment of an import with a source, as the class `ImportSource` of the server writes it. */
+const MARK = /(?:^|: )imported from (\S+)(?: at \S+)? \(\d+ propert(?:y|ies)\)/;
+const BY_HAND_MAX = 20;
 const OPTIONS = /** @type {const} */ (['skip', 'keepSecrets', 'keepLogLevels', 'rejectUnused']);
 
 /** Otherwise nothing happens if the same file is chosen again, after it was corrected. */
@@ -276,6 +280,35 @@ export class Files extends Part {
     }
 
     /**
+     * The server finds changes by hand only for a source. These are the other ones that the import overwrites.
+     *
+     * @param {import('./parts.js').Change[]} changes
+     * @param {Drift[]} drift
+     */
+    #byHand(changes, drift) {
+        const { properties } = this.app;
+        const listed = new Set(drift.map(({ name }) => name));
+        const overwritten = changes
+            .map(({ name }) => properties.get(name))
+            .filter(({ name, revision, comment }) => revision > 0 && !listed.has(name) && !MARK.test(comment ?? ''));
+        if (overwritten.length === 0) {
+            return nothing;
+        }
+        const sources = new Set(properties.stored.flatMap(({ comment }) => MARK.exec(comment ?? '')?.[1] ?? []));
+        const newest = overwritten.sort((a, b) => b.revision - a.revision).slice(0, BY_HAND_MAX);
+        return html`<div class="conflict">
+            <p><b>${t('overwritesByHand', { n: overwritten.length })}</b></p>
+            <ul>
+                ${newest.map(({ name, modifiedBy: by, comment }) => driftLine({ name, kind: 'WRITTEN', by, comment }))}
+                ${overwritten.length > newest.length
+                    ? html`<li>${t('more', { n: overwritten.length - newest.length })}</li>`
+                    : nothing}
+            </ul>
+            ${sources.size ? html`<p>${t('knownSources', { sources: some([...sources]) })}</p>` : nothing}
+        </div>`;
+    }
+
+    /**
      * @param {Import} wanted
      * @param {Preview} preview
      */
@@ -287,7 +320,7 @@ export class Files extends Part {
                       </ul>`
                 : nothing}
             <h3>${changes.length ? t('importPreview', { n: changes.length }) : t('nothingDiffers')}</h3>
-            ${changeList(changes)}
+            ${this.#byHand(changes, drift)} ${changeList(changes)} ${effects(this.app, changes)} ${approvalNote(changes)}
             ${skipped.length
                 ? html`<h3>${t('skipped')}</h3>
                       <ul>

@@ -1,14 +1,11 @@
 import { html, nothing } from './lit/lit-html.js';
 import { repeat } from './lit/directives/repeat.js';
-import { Problem } from './api.js';
 import { sides } from './difference.js';
-import { undoing } from './drafts.js';
 import { coversAll, isOpen } from './names.js';
 import { Part } from './part.js';
-import { afterPause, changeList, day, person, planList, time, value } from './parts.js';
+import { afterPause, author, changeList, day, links, person, planList, time, triedMark, value } from './parts.js';
 import { t } from './texts.js';
 import { visible } from './visible.js';
-import { make } from './writes.js';
 
 /**
  * @typedef {import('./parts.js').Change} Change
@@ -19,6 +16,8 @@ import { make } from './writes.js';
  * @property {string | null} comment
  * @property {Change[]} changes
  * @property {import('./parts.js').PlanEvent[]} [plans] only in the history, not in the events of a watch
+ * @property {boolean} [byLeader] as `plans`
+ * @property {{ by: string, event: string, names: string[] }} [proposal] as `plans`
  */
 
 const PAGE = 50;
@@ -32,6 +31,10 @@ export class History extends Part {
     /** @type {string | undefined} */
     #next;
     #loaded = false;
+    /** @type {Set<number>} the revisions that were tried first, as far as the node knows */
+    #tried = new Set();
+    /** Whether a watch has added revisions. Its events lack some fields. */
+    #isIncomplete = false;
     /** The query of the last request. Responses to earlier ones are ignored. */
     #asked = {};
     #prefix = '';
@@ -86,6 +89,21 @@ export class History extends Part {
         const isShown = made.by.toLowerCase().includes(by.toLowerCase()) && !until;
         if (this.#loaded && isShown && changes.length && made.revision > (this.#revisions[0]?.revision ?? 0)) {
             this.#revisions.unshift({ ...made, changes });
+            this.#isIncomplete = true;
+        }
+    }
+
+    /** Completes the revisions that a watch has added. */
+    async refresh() {
+        if (this.#isIncomplete) {
+            this.#isIncomplete = false;
+            const asked = this.#asked;
+            const page = await this.app.api.get('revisions', { query: { ...asked, after: undefined } });
+            if (asked === this.#asked) {
+                const whole = new Map(page.revisions.map((/** @type {Revision} */ made) => [made.revision, made]));
+                this.#revisions = this.#revisions.map((made) => whole.get(made.revision) ?? made);
+                this.#tried = new Set([...this.#tried, ...(page.tried ?? [])]);
+            }
         }
     }
 
@@ -122,6 +140,7 @@ export class History extends Part {
             }
             this.#revisions = after ? [...this.#revisions, ...page.revisions] : page.revisions;
             this.#next = page.next;
+            this.#tried = new Set([...(after ? this.#tried : []), ...(page.tried ?? [])]);
             this.#loaded = true;
             if (page.revision < this.app.properties.revision && !after) {
                 // There was a change in the meantime.
@@ -144,72 +163,6 @@ export class History extends Part {
             this.app.failed(failure);
         }
         this.app.update();
-    }
-
-    /**
-     * Undoes one revision. What was changed again since then stays as it is.
-     *
-     * @param {Revision} made
-     */
-    undo(made) {
-        const { properties } = this.app;
-        const undoable = made.changes.filter((change) => {
-            const revision = change.type === 'REMOVE' ? 0 : made.revision;
-            return !change.masked && properties.get(change.name).revision === revision;
-        });
-        const left = made.changes.length - undoable.length;
-        this.app.review.open({
-            title: t('undoTitle', { revision: made.revision }),
-            action: t('undo'),
-            note: left ? html`<p class="note">${t('undoLeft', { n: left })}</p>` : undefined,
-            changes: undoable.map((change) => ({ ...inverse(change), deployed: properties.without(change.name) })),
-            comment: t('undoOf', { revision: made.revision }),
-            apply: async (comment) => {
-                try {
-                    const done = await make(this.app, undoing(undoable, made.revision, comment));
-                    return done.succeeded ? this.app.done(done) : t('changedSince');
-                } catch (failure) {
-                    // Such as an import. The limits of a write don't apply to a rollback.
-                    const isLarge = failure instanceof Problem && failure.status === 413;
-                    const prefix = this.app.session.caller.write.find((it) =>
-                        undoable.every(({ name }) => name.startsWith(it)),
-                    );
-                    if (!isLarge || left || prefix === undefined || made.revision !== properties.revision) {
-                        throw failure;
-                    }
-                    const body = { toRevision: made.revision - 1, prefix, comment };
-                    const headers = { 'If-Match': `"${made.revision}"` };
-                    await this.app.done(await this.app.api.write('POST', 'rollbacks', { body, headers }));
-                }
-            },
-        });
-    }
-
-    /**
-     * Shows what differs from an older revision, and restores it if the user agrees.
-     *
-     * @param {number} toRevision
-     */
-    async #goBack(toRevision) {
-        const { api, properties } = this.app;
-        const wanted = { toRevision, prefix: this.#prefix };
-        try {
-            const headers = { 'If-Match': await this.app.storeETag() };
-            const preview = await api.ask('POST', 'rollbacks', { query: { dryRun: true }, body: wanted, headers });
-            this.app.review.open({
-                title: t('backTitle', { revision: toRevision }),
-                action: t('back'),
-                changes: preview.changes.map((/** @type {Change} */ it) => ({
-                    ...it,
-                    deployed: properties.without(it.name),
-                })),
-                apply: async (comment) => {
-                    await this.app.done(await api.write('POST', 'rollbacks', { body: { ...wanted, comment }, headers }));
-                },
-            });
-        } catch (failure) {
-            this.app.failed(failure);
-        }
     }
 
     render() {
@@ -320,7 +273,12 @@ export class History extends Part {
 
     /** @param {Revision} made */
     #entry(made) {
-        const { revision, plans } = made;
+        const { revision, proposal } = made;
+        // After a stop of all nodes, the leader stores plans again, with the time that is left.
+        const isResumed = made.byLeader && made.plans?.every(({ event }) => event === 'PLANNED');
+        const plans = isResumed
+            ? made.plans?.map((plan) => ({ ...plan, event: /** @type {const} */ ('RESUMED') }))
+            : made.plans;
         const { properties } = this.app;
         // Only the latest changes can have an end, so the lists of most revisions stay as they are.
         const isEnding = !plans && made.changes.some(({ name }) => properties.endOf(name, revision));
@@ -332,22 +290,26 @@ export class History extends Part {
         const comment = plans?.some((it) => it.reason) ? null : made.comment;
         return html`<li>
             <p class="head">
-                <b>${person(made.by)}</b> ${time(made.at)}
+                <b>${author(made)}</b> ${time(made.at)} ${triedMark(this.#tried.has(revision))}
                 <span class="muted">${t('revision', { revision })}</span>
             </p>
             ${comment ? html`<p><q>${visible(comment)}</q></p>` : nothing}
             ${changes.length ? changeList(changes, CHANGES_MAX) : nothing} ${plans ? planList(plans, CHANGES_MAX) : nothing}
-            ${changes.length || plans ? nothing : html`<p class="muted">${t('aboutProposal')}</p>`}
+            ${changes.length || plans ? nothing : proposalLine(proposal)}
             ${made.changes.length && made.changes.every(({ name }) => this.app.session.may('write', name))
                 ? html`<p class="actions">
-                      <button class="small" ?disabled=${!this.app.session.canWrite} @click=${() => this.undo(made)}>
+                      <button
+                          class="small"
+                          ?disabled=${!this.app.session.canWrite}
+                          @click=${() => this.app.rollbacks.undo(made)}
+                      >
                           ${t('undoThis')}
                       </button>
                       ${revision < newest && this.#mayGoBack()
                           ? html`<button
                                 class="small"
                                 ?disabled=${!this.app.session.canWrite}
-                                @click=${() => this.#goBack(revision)}
+                                @click=${() => this.app.rollbacks.goBack(revision, this.#prefix)}
                             >
                                 ${t('backHere')}
                             </button>`
@@ -374,13 +336,11 @@ function midnight(day, daysLater) {
     return day ? date.toISOString() : undefined;
 }
 
-/**
- * @param {Change} change
- * @returns {Change}
- */
-function inverse({ name, type, value, old }) {
-    const undone = type === 'NEW' ? 'REMOVE' : type === 'REMOVE' ? 'NEW' : 'UPDATE';
-    return { name, type: undone, value: old, old: value };
+/** @param {Revision['proposal']} proposal missing if the node has an earlier version */
+function proposalLine(proposal) {
+    return proposal
+        ? html`<p>${t(`proposal.${proposal.event}`, { by: person(proposal.by) })} ${links(proposal.names)}</p>`
+        : html`<p class="muted">${t('aboutProposal')}</p>`;
 }
 
 /** @param {Change} change */

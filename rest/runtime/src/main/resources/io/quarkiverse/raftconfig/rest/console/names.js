@@ -9,6 +9,8 @@
  * @property {boolean} isIndex whether it is a number in brackets
  */
 
+/** Between a REST client and its setting, in the names of MicroProfile. */
+export const MP_REST = '/mp-rest/';
 const SEGMENT = /\[[^\]]*\]?|(?:"[^"]*"?|[^."[])+/g;
 const INDEX = /^\[\d+\]$/;
 /** A key that needs no quotes, as the server accepts it. */
@@ -34,6 +36,16 @@ export function segments(name) {
 export function profiled(name) {
     const profile = /^%[^.]+\.(?=.)/.exec(name)?.[0] ?? '';
     return [profile, name.slice(profile.length)];
+}
+
+/**
+ * The address of the page of a property.
+ *
+ * @param {string} name empty for the list
+ * @param {string} [application] from whose view it is shown
+ */
+export function addressOf(name, application) {
+    return `#/properties/${encodeURIComponent(name)}${application ? `/${encodeURIComponent(application)}` : ''}`;
 }
 
 /**

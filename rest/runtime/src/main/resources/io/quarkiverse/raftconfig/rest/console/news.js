@@ -36,7 +36,7 @@ export class News extends Part {
             ({ by, end }) => by === name && end.by !== name && now() - Date.parse(end.at) < AGE_MILLIS_MAX,
         );
         return [
-            ...outdated.map((it) => ({ ...it, outcome: 'outdated', names: it.changes.map((change) => change.name) })),
+            ...outdated.map((it) => ({ ...it, outcome: 'outdated', names: it.changedSince ?? [] })),
             ...ended.map((it) => ({
                 ...it,
                 outcome: it.end.outcome,
@@ -66,10 +66,10 @@ export class News extends Part {
             ? nothing
             : html`<aside class="news" role="status">
                   <ul>
-                      ${lines.map(
+                      ${distinct(lines).map(
                           ({ outcome, names, end, reason }) =>
                               html`<li>
-                                  ${t(`news.${outcome}`, { by: person(end?.by ?? '') })}
+                                  ${t(names.length ? `news.${outcome}` : 'news.void', { by: person(end?.by ?? '') })}
                                   ${names.map(
                                       (name) =>
                                           html`<a translate="no" href=${`#/properties/${encodeURIComponent(name)}`}
@@ -84,4 +84,9 @@ export class News extends Part {
                   <button class="small" @click=${() => this.#markAsRead(lines)}>${t('read')}</button>
               </aside>`;
     }
+}
+
+/** @param {Line[]} lines One change can outdate several proposals. */
+function distinct(lines) {
+    return [...new Map(lines.map((line) => [line.end ? line.id : line.names.join(), line])).values()];
 }

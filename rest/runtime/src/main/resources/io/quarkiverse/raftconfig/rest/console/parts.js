@@ -2,7 +2,7 @@ import { html, nothing, render } from './lit/lit-html.js';
 import { live } from './lit/directives/live.js';
 import { now } from './clock.js';
 import { compared } from './difference.js';
-import { byName } from './names.js';
+import { addressOf, byName } from './names.js';
 import { language, t } from './texts.js';
 import { visible } from './visible.js';
 
@@ -18,7 +18,7 @@ import { visible } from './visible.js';
  * @property {string} [ends] when it ends by itself
  *
  * @typedef {import('./properties-model.js').Planned & { event: PlanEventType, reason?: string }} PlanEvent
- * @typedef {'PLANNED' | 'MADE' | 'CANCELLED' | 'DROPPED'} PlanEventType what a revision has done to a plan
+ * @typedef {'PLANNED' | 'MADE' | 'CANCELLED' | 'DROPPED' | 'RESUMED'} PlanEventType what a revision has done to a plan
  */
 
 /** @type {Record<string, string>} */
@@ -28,6 +28,7 @@ const UNITS = /** @type {const} */ ([
     ['hour', 3_600],
     ['minute', 60],
 ]);
+const LISTED_MAX = 20;
 const DAY_MILLIS = 86_400_000;
 const relative = new Intl.RelativeTimeFormat(language, { numeric: 'auto' });
 const short = new Intl.RelativeTimeFormat(language, { style: 'short' });
@@ -100,6 +101,37 @@ export function day(instant) {
 /** @param {string} by */
 export function person(by) {
     return by || t('someone');
+}
+
+/** @param {{ by: string, byLeader?: boolean }} made a revision */
+export function author({ by, byLeader }) {
+    return byLeader ? t(by ? 'leaderFor' : 'theLeader', { by }) : person(by);
+}
+
+/** @param {boolean | undefined} wasTried */
+export function triedMark(wasTried) {
+    return wasTried ? html`<span class="changed tried">${t('wasTried')}</span>` : nothing;
+}
+
+/**
+ * @param {string[]} names
+ * @param {number} [count] if there are more than these
+ * @returns {string} the first ones, and how many are left out
+ */
+export function some(names, count = names.length) {
+    const first = names.slice(0, LISTED_MAX);
+    return first.join(', ') + (count > first.length ? ` ${t('more', { n: count - first.length })}` : '');
+}
+
+/**
+ * @param {string[]} names of properties
+ * @param {string} [application] from whose view they are shown
+ */
+export function links(names, application) {
+    const link = (/** @type {string} */ name) =>
+        html`<a translate="no" href=${addressOf(name, application)}>${visible(name)}</a>`;
+    const first = names.slice(0, LISTED_MAX).map((name, index) => [index ? ', ' : '', link(name)]);
+    return [first, names.length > LISTED_MAX ? ` ${t('more', { n: names.length - LISTED_MAX })}` : ''];
 }
 
 /**
@@ -196,7 +228,8 @@ export function planList(events, max) {
 function planLine(its) {
     const { name, event, reason: why } = its;
     // The value that a plan has set is among the changes of its revision.
-    const text = event === 'MADE' ? nothing : event === 'PLANNED' ? plan(its) : html`<del>${plan(its)}</del>`;
+    const text =
+        event === 'MADE' ? nothing : event === 'PLANNED' || event === 'RESUMED' ? plan(its) : html`<del>${plan(its)}</del>`;
     return html`<li>
         <span class="sign" aria-hidden="true">◷</span>
         <a translate="no" href=${`#/properties/${encodeURIComponent(name)}`}>${name}</a>

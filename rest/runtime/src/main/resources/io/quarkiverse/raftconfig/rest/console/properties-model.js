@@ -1,6 +1,6 @@
 import { collectionsOf, elementsAround, groupOf, matches } from './elements.js';
 import { declaredLevel, levelNames, ROOT_LEVEL } from './loglevels.js';
-import { byName, indexed, profiled } from './names.js';
+import { byName, indexed, MP_REST, profiled } from './names.js';
 
 /**
  * @typedef {object} Property
@@ -73,6 +73,8 @@ export class Properties {
     deployed = new Map();
     /** @type {string[]} the profiles of the application; the first one wins */
     #profiles = [];
+    /** Whether the list leaves out what is stored for other profiles. */
+    #hidesOthers = false;
     /** @type {Declaration[]} */
     #declarations = [];
     /** @type {Map<string, Declaration[]>} by name, without patterns */
@@ -150,10 +152,14 @@ export class Properties {
         this.#all = null;
     }
 
-    /** @param {string[]} profiles of the application; the first one wins */
-    activate(profiles) {
-        if (profiles.join() !== this.#profiles.join()) {
+    /**
+     * @param {string[]} profiles of the application; the first one wins
+     * @param {boolean} hidesOthers
+     */
+    activate(profiles, hidesOthers) {
+        if (profiles.join() !== this.#profiles.join() || hidesOthers !== this.#hidesOthers) {
             this.#profiles = profiles;
+            this.#hidesOthers = hidesOthers;
             this.#all = null;
         }
     }
@@ -213,11 +219,34 @@ export class Properties {
         return this.#combined().byName.has(name);
     }
 
+    /**
+     * A REST client has each setting under its class, and under its key if it has one. One of them is enough.
+     *
+     * @param {Declaration} declaration
+     */
+    #isListed({ name, declaredBy, otherName }) {
+        const [client, setting] = name.split(MP_REST);
+        const isTwin = (/** @type {Declaration} */ other) =>
+            other.declaredBy === declaredBy &&
+            other.name !== name &&
+            !other.otherName &&
+            other.name.endsWith(MP_REST + setting);
+        const isByClass = setting !== undefined && declaredBy.startsWith(`${client}#`);
+        return !otherName && !(isByClass && !this.deployed.has(name) && this.#declarations.some(isTwin));
+    }
+
+    /** @param {string} name */
+    #isHidden(name) {
+        // The profiles of an earlier version are unknown.
+        const profile = this.#hidesOthers && this.#profiles.length ? profiled(name)[0].slice(1, -1) : '';
+        return profile !== '' && !this.#profiles.includes(profile);
+    }
+
     #combined() {
         if (!this.#all) {
-            const listed = new Map([...this.declared].filter(([, places]) => places.some((it) => !it.otherName)));
+            const listed = new Map([...this.declared].filter(([, places]) => places.some((it) => this.#isListed(it))));
             const known = [this.#stored, listed, this.planned, this.dropped, this.proposed];
-            const names = new Set(known.flatMap((it) => [...it.keys()]));
+            const names = new Set(known.flatMap((it) => [...it.keys()]).filter((name) => !this.#isHidden(name)));
             const plain = Map.groupBy(names, (name) => profiled(name)[1]);
             const list = byName([...plain].map(([name, its]) => this.#shown(name, its)));
             this.#all = { list, byName: new Map(list.map((it) => [it.name, it])) };

@@ -1,13 +1,14 @@
 import { html, nothing } from './lit/lit-html.js';
 import { ref } from './lit/directives/ref.js';
 import { repeat } from './lit/directives/repeat.js';
+import { unit } from './constraints.js';
 import { ElementView, NewElements } from './element.js';
 import { byName, profiled } from './names.js';
 import { Part } from './part.js';
 import { shortlyAgo } from './parts.js';
 import { PropertyView } from './property.js';
 import { t } from './texts.js';
-import { rows } from './tree.js';
+import { hasSettings, rows } from './tree.js';
 import { sourceName } from './uses.js';
 import { visible, withSigns } from './visible.js';
 
@@ -59,7 +60,8 @@ export class PropertiesPage extends Part {
         // What is only declared is not shown before it is known which values are stored.
         const { properties, drafts } = this.app;
         const all = properties.loaded ? properties.all : NOTHING;
-        const filter = this.#useful.find((it) => it === this.#filter) ?? '';
+        const useful = this.#useful;
+        const filter = useful.find((it) => it === this.#filter) ?? '';
         const key = [this.#search, filter, ...drafts.all.keys()].join('\n');
         if (this.#lines?.of !== all || this.#lines.key !== key) {
             const words = this.#search.toLowerCase().split(/\s+/).filter(Boolean);
@@ -68,10 +70,18 @@ export class PropertiesPage extends Part {
             const found = some ? known.filter((it) => has(it, words) && this.#passes(it, filter)) : known;
             const open = found.length <= OPEN_MAX || words.length > 0;
             const [, selected] = profiled(this.#selected.name ?? '');
+            // An application has dozens of settings that nobody has touched.
+            const isTouched = (/** @type {import('./properties-model.js').Shown} */ shown) =>
+                useful.some((kind) => this.#passes(shown, kind));
+            const isQuiet = (/** @type {string} */ group, /** @type {typeof all} */ inside) =>
+                !some && hasSettings(group) && !inside.some(isTouched);
             this.#lines = {
                 of: all,
                 key,
-                rows: rows(found, (key) => this.#opened.get(key) ?? (open || selected.startsWith(key))),
+                rows: rows(
+                    found,
+                    (key, inside) => this.#opened.get(key) ?? ((open && !isQuiet(key, inside)) || selected.startsWith(key)),
+                ),
                 count: found.length,
             };
         }
@@ -152,8 +162,7 @@ export class PropertiesPage extends Part {
      */
     #choose({ property, key, open }) {
         if (property) {
-            // The one that applies, so that the user changes what is used.
-            this.#select(property.stored.name);
+            this.#select(this.app.choice.edited(property));
         } else {
             this.#opened.set(key, !open);
             this.#lines = null;
@@ -165,7 +174,7 @@ export class PropertiesPage extends Part {
     #select(name) {
         // The address may be this one already.
         this.#create(false);
-        location.hash = `#/properties/${encodeURIComponent(name)}`;
+        location.hash = this.app.choice.address(name);
     }
 
     /** @param {KeyboardEvent} event */
@@ -203,7 +212,7 @@ export class PropertiesPage extends Part {
     /** Moves the tree to the property to which a link has led. */
     #reveal() {
         const name = this.#wanted;
-        if (!name || !this.#tree || !this.app.properties.loaded) {
+        if (!name || !this.#tree || !this.app.properties.loaded || this.app.choice.problem) {
             return;
         }
         this.#wanted = '';
@@ -223,6 +232,7 @@ export class PropertiesPage extends Part {
         const { rows: lines, count } = this.#visible();
         return html`<div class=${this.#selected.name || this.#creating ? 'split selected' : 'split'}>
             <section class="list" aria-label=${t('page.properties')}>
+                ${this.app.choice.render()}
                 <div class="tools">
                     <input
                         type="search"
@@ -346,22 +356,33 @@ export class PropertiesPage extends Part {
     }
 
     /** @param {import('./properties-model.js').Shown} shown */
-    #summary({ name, stored, other, all }) {
-        const { drafts, properties, session } = this.app;
-        const names = [stored.name, ...all.map((it) => it.name)];
-        const draft = other && stored.revision > 0 ? undefined : drafts.all.get(stored.name);
+    #summary(shown) {
+        const { name, stored, other, all } = shown;
+        const { choice, drafts, failures, properties, session } = this.app;
+        const edited = choice.edited(shown);
+        const names = [edited, stored.name, ...all.map((it) => it.name)];
+        const draft = other && stored.revision > 0 ? undefined : (drafts.all.get(edited) ?? drafts.all.get(stored.name));
+        const hasFailed = failures.all.some(
+            (failed) => failed.names?.includes(name) && (choice.showsAll || failed.application === choice.name),
+        );
+        // Other applications don't reveal their deployed values.
+        const unset = choice.other ? 'notStored' : 'notSet';
         const its = draft ?? other ?? stored;
-        const missing = draft ? 'change.REMOVE' : session.may('read', name) ? 'notSet' : 'notVisible';
+        const missing = draft ? 'change.REMOVE' : session.may('read', name) ? unset : 'notVisible';
         const others = all.filter((it) => it.revision > 0 && (it !== stored || (other && !draft)));
         // The values of other profiles take the place of the time.
         const time = others.length || stored.revision === 0 ? '' : shortlyAgo(stored.modifiedAt);
         const changed = [stored.modifiedBy, time].filter(Boolean).join(', ');
         const origin = draft ? '' : other ? t('from', { source: sourceName(other.source ?? '') }) : changed;
-        const profile = draft || !other ? profiled(stored.name)[0].slice(0, -1) : '';
-        const text = its.masked ? t('hidden') : (its.value ?? t(missing)).slice(0, TEXT_MAX);
+        const isShared = choice.ownPrefix && (draft || stored.revision > 0);
+        const profile = draft || !other ? profiled(its.name)[0].slice(0, -1) || (isShared ? t('shared') : '') : '';
+        const text = its.masked
+            ? t('hidden')
+            : (its.value ?? t(missing)).slice(0, TEXT_MAX) + unit(properties.declarations(name), its.value);
         return html`${names.some((it) => properties.planned.has(it))
                 ? html`<span role="img" aria-label=${t('planned')} title=${t('planned')}>◷</span>`
                 : nothing}
+            ${hasFailed ? html`<span class="changed bad">${t('rejectedMark')}</span>` : nothing}
             ${names.some((it) => properties.dropped.has(it))
                 ? html`<span class="changed">${t('filter.dropped')}</span>`
                 : nothing}
@@ -371,7 +392,9 @@ export class PropertiesPage extends Part {
                 >${visible(text)}</span
             >
             ${others.length
-                ? html`<span class="muted others" translate="no">${others.map(otherProfile).join(', ')}</span>`
+                ? html`<span class="muted others" translate="no"
+                      >${others.map((it) => otherProfile(it, choice.isShared)).join(', ')}</span
+                  >`
                 : nothing}
             ${origin || profile
                 ? html`<span class="muted when">${[profile, origin].filter(Boolean).join(' · ')}</span>`
@@ -387,9 +410,10 @@ export class PropertiesPage extends Part {
     #newName() {
         const submit = (/** @type {SubmitEvent} */ event) => {
             event.preventDefault();
-            this.app.show(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('name')).trim());
+            const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('name')).trim();
+            this.app.show(name.startsWith('%') ? name : this.app.choice.ownPrefix + name);
         };
-        const { properties, session } = this.app;
+        const { choice, properties, session } = this.app;
         const unset = properties.all.filter((property) => property.stored.revision === 0).map((property) => property.name);
         const levels = session.caller.admin ? properties.levelNames : [];
         return html`<form @submit=${submit}>
@@ -415,7 +439,7 @@ export class PropertiesPage extends Part {
                           ${levels.slice(0, LEVELS_MAX).map(
                               (name) =>
                                   html`<li>
-                                      <a translate="no" href=${`#/properties/${encodeURIComponent(name)}`}>${name}</a>
+                                      <a translate="no" href=${choice.address(choice.ownPrefix + name)}>${name}</a>
                                   </li>`,
                           )}
                       </ul>`
@@ -433,10 +457,13 @@ function focusNew(element) {
     queueMicrotask(() => element instanceof HTMLElement && element.focus());
 }
 
-/** @param {import('./properties-model.js').Property} property that is stored, but not used */
-function otherProfile({ name, value, masked }) {
+/**
+ * @param {import('./properties-model.js').Property} property that is stored, but not used
+ * @param {boolean} isShared whether the store has several applications
+ */
+function otherProfile({ name, value, masked }, isShared) {
     const text = masked ? t('hidden') : withSigns((value ?? '').slice(0, TEXT_MAX));
-    return `${profiled(name)[0].slice(0, -1) || t('allProfiles')}: ${text}`;
+    return `${profiled(name)[0].slice(0, -1) || t(isShared ? 'shared' : 'allProfiles')}: ${text}`;
 }
 
 /**

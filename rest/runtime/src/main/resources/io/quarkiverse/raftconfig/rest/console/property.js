@@ -1,12 +1,14 @@
 import { html, nothing } from './lit/lit-html.js';
 import { keyed } from './lit/directives/keyed.js';
+import { buildUses, readBuildUses } from './build-uses.js';
 import { changeOf } from './drafts.js';
+import { approvalNote, effects } from './effects.js';
 import { conflict } from './conflict.js';
 import { allowed } from './constraints.js';
 import { valueField } from './field.js';
 import { profiled } from './names.js';
 import { Part } from './part.js';
-import { afterPause, changeList, person, problem, reason, time, value, whyField } from './parts.js';
+import { afterPause, author, changeList, problem, reason, time, triedMark, value, whyField } from './parts.js';
 import { STORE } from './properties-model.js';
 import { t } from './texts.js';
 import { applied, ownName, place, readUses, sourceName, usedOn } from './uses.js';
@@ -23,6 +25,8 @@ export class PropertyView extends Part {
     name;
     /** @type {import('./uses.js').Use[]} */
     #uses = [];
+    /** @type {import('./build-uses.js').BuildUse[]} instead, if the user has chosen another application */
+    #buildUses = [];
     /** Whether nothing has changed since the nodes were asked. */
     #isCurrent = false;
     /** @type {any[]} */
@@ -51,20 +55,30 @@ export class PropertyView extends Part {
         const query = { limit: HISTORY_MAX, consistency: 'local' };
         const page = await this.app.api.find(`properties/${encodeURIComponent(name)}/history`, { query }).catch(() => null);
         if (page && this.name === name && this.#read === read) {
-            this.#history = page.revisions;
+            this.#history = page.revisions.map((/** @type {any} */ made) => ({
+                ...made,
+                tried: page.tried?.includes(made.revision),
+            }));
             this.app.update();
         }
     }
 
     /** Asks the nodes for the value that they use, if it may have changed. */
     async refresh() {
-        const { properties, session, api } = this.app;
+        const { applications, choice, properties, session, api } = this.app;
         if (!this.name || !properties.loaded) {
             return;
         }
         const shown = properties.shown(this.name);
         const { membership, reachableVoters } = session.status ?? {};
-        const now = JSON.stringify([this.name, shown.all.map((it) => it.revision), membership, reachableVoters]);
+        const conditions = [
+            choice.name,
+            choice.isShared,
+            choice.other?.builds.map(({ id }) => id),
+            [...applications.startupValues],
+            this.app.failures.of(this.name).length,
+        ];
+        const now = JSON.stringify([this.name, shown.all.map((it) => it.revision), membership, reachableVoters, conditions]);
         if (now !== this.#asked || Date.now() - this.#askedAt > USES_MILLIS) {
             const isChanged = now !== this.#asked;
             this.#asked = now;
@@ -72,10 +86,16 @@ export class PropertyView extends Part {
             if (isChanged) {
                 // Until they answer, what is stored is more recent than what they said before.
                 this.#isCurrent = false;
+            } else if (session.may('read', this.name)) {
+                // A node learns of the end of a trial after its revision.
+                this.#load(properties.get(this.name));
             }
-            const uses = await readUses(api, shown).catch(() => null);
+            const { other, showsAll } = choice;
+            const ofBuilds = other ? await readBuildUses(api, other, shown.name) : [];
+            const uses = other || showsAll ? [] : await readUses(this.app, shown).catch(() => null);
             if (uses && this.#asked === now) {
                 this.#uses = uses;
+                this.#buildUses = ofBuilds;
                 this.#isCurrent = true;
                 this.app.update();
             }
@@ -116,21 +136,23 @@ export class PropertyView extends Part {
             this.#load(property);
         }
         this.refresh();
-        const { properties } = this.app;
+        const { choice, failures, properties, proposals } = this.app;
         const shown = properties.shown(name);
         const deployed = properties.without(name);
         const isUsed = properties.isUsed(name);
         const isEnding = properties.planned.get(name)?.kind === 'END';
-        return html`${applied(this.#isCurrent ? this.#uses : [], shown, this.app)} ${this.#variants(shown)}
+        return html`${this.#applied(name, shown)} ${failures.render(failures.of(name))} ${this.#variants(shown)}
         ${property.revision === 0
-            ? html`<p class="muted">${t(shown.stored.revision === 0 ? 'notSetHint' : 'notSetFor')}</p>`
-            : html`${isUsed
+            ? html`<p class="muted">${t(shown.stored.revision === 0 && !choice.isShared ? 'notSetHint' : 'notSetFor')}</p>`
+            : html`${isUsed || choice.isShared
                       ? nothing
                       : html`<p class="unused">
                             ${t('storedNotUsed', { what: ownName(this.app.session) })} ${value(property.value, property.masked)}
                         </p>`}
                   <p class="muted">
-                      ${property.modifiedBy ? t('changedBy', { by: property.modifiedBy }) : t('changed')}
+                      ${property.modifiedBy
+                          ? t(this.#history[0]?.byLeader ? 'changedAsPlanned' : 'changedBy', { by: property.modifiedBy })
+                          : t('changed')}
                       ${time(property.modifiedAt)}${reason(property.comment)}
                   </p>
                   ${isUsed && deployed && !isEnding
@@ -139,10 +161,38 @@ export class PropertyView extends Part {
                             ${deployed.source === STORE ? '' : t('from', { source: sourceName(deployed.source ?? '') })}
                         </p>`
                       : nothing}`}
-        ${this.app.plans.render(name)} ${this.app.proposals.renderFor(name)}
+        ${this.app.plans.render(name)} ${proposals.section(proposals.of(name))}
         ${this.app.session.may('write', name) ? this.#editor(property) : readOnly(property)} ${this.#declared()}
-        ${property.revision === 0 ? nothing : usedOn(name, this.#uses, properties, this.app.drafts.all.has(name))}
+        ${property.revision === 0 || !this.#isOfMembers(name)
+            ? nothing
+            : usedOn(name, this.#uses, properties, this.app.drafts.all.has(name))}
         ${this.#past(name)}`;
+    }
+
+    /**
+     * Whether the answers of the members matter. In a shared store, most values are for others.
+     *
+     * @param {string} name
+     */
+    #isOfMembers(name) {
+        const { choice } = this.app;
+        return !choice.isShared || (!choice.other && choice.concerns(name) && this.#declarations.length > 0);
+    }
+
+    /**
+     * @param {string} name
+     * @param {import('./properties-model.js').Shown} shown
+     */
+    #applied(name, shown) {
+        const { applications, choice, session } = this.app;
+        const profile = profiled(name)[0].slice(1, -1);
+        if (this.#isOfMembers(name)) {
+            return applied(this.#isCurrent ? this.#uses : [], shown, this.app);
+        } else if (choice.other && choice.concerns(name)) {
+            return buildUses(choice.other, this.#isCurrent ? this.#buildUses : [], shown.name, session);
+        }
+        const isAbsent = applications.absent.includes(profile);
+        return html`<p class="note">${isAbsent ? t('absentProfiles', { profiles: `%${profile}` }) : t('chooseHint')}</p>`;
     }
 
     /**
@@ -151,20 +201,36 @@ export class PropertyView extends Part {
      * @param {import('./properties-model.js').Shown} shown
      */
     #variants({ name, stored, other, all }) {
-        const names = new Set([name, ...all.map((it) => it.name), this.name ?? name]);
+        const { choice } = this.app;
+        const { ownPrefix, isShared, showsAll } = choice;
+        const names = new Set([ownPrefix + name, name, ...all.map((it) => it.name), this.name ?? name]);
+        // A value can win without being in use.
+        const isInUse = !isShared && !this.app.applications.startupValues.size && !this.#uses.some((use) => use.rejected);
+        const mark = isInUse
+            ? html`<span class="good" role="img" aria-label=${t('use.used')}>✓</span>`
+            : html`<span class="muted">${t('wins')}</span>`;
         return names.size === 1
             ? nothing
             : html`<nav class="variants" aria-label=${t('storedValues')}>
                   ${[...names].map((it) => {
                       const property = this.app.properties.get(it);
-                      const isUsed = !other && stored.revision > 0 && stored.name === it;
-                      return html`<a
-                          href=${`#/properties/${encodeURIComponent(it)}`}
-                          aria-current=${it === this.name ? 'true' : 'false'}
-                      >
-                          <b>${profiled(it)[0].slice(0, -1) || t('allProfiles')}</b>
+                      const [profile] = profiled(it);
+                      const label = !profile
+                          ? t(isShared ? 'shared' : 'allProfiles')
+                          : profile === ownPrefix
+                            ? t('onlyFor', { application: choice.name })
+                            : profile.slice(0, -1);
+                      const wins = !showsAll && !other && stored.revision > 0 && stored.name === it;
+                      return html`<a href=${choice.address(it)} aria-current=${it === this.name ? 'true' : 'false'}>
+                          <b>${label}</b>
                           ${property.revision === 0 ? t('notSet') : value(property.value, property.masked)}
-                          ${isUsed ? html`<span class="good" role="img" aria-label=${t('use.used')}>✓</span>` : nothing}
+                          ${wins ? mark : nothing}
+                          ${this.app.properties.planned.has(it)
+                              ? html`<span role="img" aria-label=${t('planned')}>◷</span>`
+                              : nothing}
+                          ${this.app.properties.proposed.has(it)
+                              ? html`<span class="changed">${t('proposed')}</span>`
+                              : nothing}
                       </a>`;
                   })}
               </nav>`;
@@ -199,7 +265,11 @@ export class PropertyView extends Part {
                 ? html`<p class="note">${t('hasHidden')} ${value(property.value)}</p>`
                 : nothing}
             ${draft ? changeList([changeOf(draft, this.app.properties)]) : nothing}
-            ${draft?.value === null ? html`<p class="note">${t('willBeRemoved')}</p>` : nothing}
+            ${draft?.value === null
+                ? html`<p class="note">
+                      ${t(this.app.properties.without(name)?.source === STORE ? 'willBeReplaced' : 'willBeRemoved')}
+                  </p>`
+                : nothing}
             ${draft
                 ? whyField(this.app.session.caller.name, draft.comment, (comment) => drafts.explain(name, comment))
                 : nothing}
@@ -221,7 +291,7 @@ export class PropertyView extends Part {
                 </button>
             </footer>
             ${draft && drafts.isOutdated(draft) ? conflict(this.app, draft) : problem(draft?.problem)}
-            ${draft?.needsApproval ? html`<p class="note">${t('needsApproval')}</p>` : nothing}
+            ${draft ? [effects(this.app, [draft]), approvalNote([draft])] : nothing}
             ${draft?.note && !draft.problem ? html`<p class="note" role="status">${draft.note}</p>` : nothing}
         </form>`;
     }
@@ -237,8 +307,11 @@ export class PropertyView extends Part {
 
     #declared() {
         const declarations = this.#declarations;
-        const { properties } = this.app;
+        const { choice, properties } = this.app;
         const name = this.name ?? '';
+        if (choice.problem || !choice.concerns(name)) {
+            return nothing;
+        }
         const isNew = properties.get(name).revision === 0;
         return html`<h3>${t('declared')}</h3>
             ${declarations.length
@@ -266,7 +339,7 @@ export class PropertyView extends Part {
         const action = (/** @type {any} */ made) => {
             // The newest change is undone, and an older value chosen.
             if (made === this.#history[0]) {
-                const undo = () => this.app.history.undo({ ...made, changes: [{ ...made, name }] });
+                const undo = () => this.app.rollbacks.undo({ ...made, changes: [{ ...made, name }] });
                 return html`<button class="small" ?disabled=${!this.app.session.canWrite} @click=${undo}>
                     ${t('undoThis')}
                 </button>`;
@@ -286,7 +359,7 @@ export class PropertyView extends Part {
                       ${this.#history.map(
                           (made) =>
                               html`<li>
-                                  <p><b>${person(made.by)}</b> ${time(made.at)}${reason(made.comment)}</p>
+                                  <p><b>${author(made)}</b> ${time(made.at)}${reason(made.comment)} ${triedMark(made.tried)}</p>
                                   ${changeList([{ ...made, name, ends: this.app.properties.endOf(name, made.revision) }])}
                                   ${mayWrite ? action(made) : nothing}
                               </li>`,

@@ -1,7 +1,7 @@
 import { html, nothing } from './lit/lit-html.js';
 import { Problem } from './api.js';
 import { Part } from './part.js';
-import { changeList, dateTime, person, reason, time } from './parts.js';
+import { changeList, dateTime, person, reason, some, time } from './parts.js';
 import { t } from './texts.js';
 import { followTrial } from './trial.js';
 import { visible } from './visible.js';
@@ -16,6 +16,8 @@ import { visible } from './visible.js';
  * @property {string | null} begins a time, or a duration after the approval
  * @property {string | null} ends
  * @property {boolean} outdated whether a property was written since
+ * @property {string[]} [changedSince] which ones
+ * @property {string[]} [needsAdminFor] its properties that only administrators may write
  * @property {{ at: string, reason: string }} [failedTrial] why it was approved, but not saved
  * @property {import('./parts.js').Change[]} changes
  */
@@ -103,7 +105,7 @@ export class Proposals extends Part {
      *
      * @param {Proposal} proposal
      */
-    async made({ revision, by, changes }) {
+    async made({ revision, by, changes, needsAdminFor }) {
         const { api } = this.app;
         const names = changes.map((change) => change.name);
         const query = { comment: t('replaced', { revision }) };
@@ -112,7 +114,7 @@ export class Proposals extends Part {
                 await api.ask('DELETE', `proposals/${it.revision}`, { query }).catch(() => {});
             }
         }
-        this.app.say(t('proposedNow'));
+        this.app.say([t('proposedNow'), needsAdminFor ? t('needsAdmin', { names: some(needsAdminFor) }) : ''].join(' '));
         await this.read();
     }
 
@@ -198,12 +200,24 @@ export class Proposals extends Part {
     /** @param {Proposal} proposal */
     #card(proposal) {
         const { session } = this.app;
-        const { by, at, comment, outdated, failedTrial, changes } = proposal;
-        const mayWrite = changes.every(({ name }) => session.may('write', name));
+        const { by, at, comment, outdated, changedSince, needsAdminFor, failedTrial, changes } = proposal;
+        const unwritable = changes.map(({ name }) => name).filter((name) => !session.may('write', name));
+        const mayWrite = unwritable.length === 0 && (session.caller.admin || !needsAdminFor);
+        const obstacle = unwritable.length ? 'mayNotApprove' : session.caller.approves === false ? 'noApprover' : '';
         return html`<li class="proposal">
             <p><b>${person(by)}</b> ${time(at)}${reason(comment)}</p>
             ${changeList(this.#changes(proposal))} ${schedule(proposal)}
-            ${outdated ? html`<p class="conflict">${t('proposalOutdated')}</p>` : nothing}
+            ${outdated
+                ? html`<p class="conflict">
+                      ${t('proposalOutdated')} ${changedSince ? t('changedNames', { names: some(changedSince) }) : ''}
+                  </p>`
+                : nothing}
+            ${needsAdminFor && !outdated
+                ? html`<p class="conflict">${t('needsAdmin', { names: some(needsAdminFor) })}</p>`
+                : nothing}
+            ${obstacle && !outdated && by !== session.caller.name
+                ? html`<p class="muted">${t(obstacle, { names: some(unwritable) })}</p>`
+                : nothing}
             ${failedTrial
                 ? html`<p class="conflict">${time(failedTrial.at)} ${t('failedTrial', { reason: failedTrial.reason })}</p>`
                 : nothing}
@@ -251,9 +265,8 @@ export class Proposals extends Part {
         </section>`;
     }
 
-    /** @param {string} name of a property whose page shows them */
-    renderFor(name) {
-        const all = this.of(name);
+    /** @param {Proposal[]} all those that another page shows */
+    section(all) {
         return all.length
             ? html`<section class="proposals" aria-label=${t('page.proposals')}>
                   <h3>${t('page.proposals')}</h3>

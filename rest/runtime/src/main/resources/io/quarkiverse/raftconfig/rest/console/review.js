@@ -3,6 +3,7 @@ import { live } from './lit/directives/live.js';
 import { ref } from './lit/directives/ref.js';
 import { Problem } from './api.js';
 import { now } from './clock.js';
+import { approvalNote, effects } from './effects.js';
 import { Part } from './part.js';
 import { changeList, dateTime, person, plan as planText, problem, reason, whyField } from './parts.js';
 import { t } from './texts.js';
@@ -21,7 +22,7 @@ import { trialCard } from './trial.js';
  * @property {boolean} [needsTrial] whether they must, unless an administrator says why not
  * @property {string[]} [unused] the properties that the application does not declare
  * @property {boolean} [isTried] whether the changes begin with a trial in any case
- * @property {boolean} [needsApproval] whether a second person has to approve them
+ * @property {import('./effects.js').Checked[]} [checked] who uses them, and whether a second person has to approve them
  * @property {boolean} [needsReason] whether the user must say why; false if nobody would see it
  * @property {boolean} [isDangerous]
  * @property {boolean} [isPlannable] whether the changes can begin later, and end by themselves
@@ -175,11 +176,10 @@ export class Review extends Part {
     }
 
     /** @param {Plan} plan */
-    #options({ isTriable, needsTrial = false, needsApproval, isPlannable, unused = [] }) {
+    #options({ isTriable, needsTrial = false, checked = [], isPlannable, unused = [] }) {
         const { admin } = this.app.session.caller;
-        const { trial, emergency } = this.#chosen;
-        return html`${needsApproval && !emergency ? html`<p class="note">${t('needsApproval')}</p>` : nothing}
-        ${needsApproval && admin ? this.#checkbox('emergency', t('skipApproval')) : nothing}
+        const { trial } = this.#chosen;
+        return html`${effects(this.app, checked)}
         ${isTriable ? this.#checkbox('trial', t('tryFirst'), needsTrial && !admin) : nothing}
         ${isTriable && needsTrial ? html`<p class="note">${t(admin ? 'needsTrialAdmin' : 'needsTrial')}</p>` : nothing}
         ${trial ? this.#checkbox('unjudged', t('acceptUnjudged')) : nothing}
@@ -187,6 +187,19 @@ export class Review extends Part {
             ? html`<p class="note">${t('trialOfUnused', { names: unused.join(', ') })}</p>`
             : nothing}
         ${isPlannable ? this.#schedule() : nothing}`;
+    }
+
+    /**
+     * Above the changes, because a long list would hide it.
+     *
+     * @param {Plan} plan
+     */
+    #approval({ checked = [] }) {
+        const maySkip = this.app.session.caller.admin && checked.some((change) => change.needsApproval);
+        return [
+            maySkip ? this.#checkbox('emergency', t('skipApproval')) : nothing,
+            this.#chosen.emergency ? nothing : approvalNote(checked),
+        ];
     }
 
     /** When the changes begin and end. */
@@ -225,7 +238,11 @@ export class Review extends Part {
         const { end, until } = this.#chosen;
         const isKept = (/** @type {import('./properties-model.js').Planned} */ { kind, at }) =>
             kind === 'END' && end === 'time' && until === asLocal(at);
-        const planned = changes.flatMap(({ name }) => properties.planned.get(name) ?? []).filter((it) => !isKept(it));
+        const listed = new Set(changes.map((change) => change.planned?.name));
+        const planned = changes
+            .filter(({ name }) => !listed.has(name))
+            .flatMap(({ name }) => properties.planned.get(name) ?? [])
+            .filter((it) => !isKept(it));
         return planned.length === 0
             ? nothing
             : html`<div class="conflict">
@@ -282,7 +299,8 @@ export class Review extends Part {
                 @input=${(/** @type {InputEvent} */ event) => this.#choose(event)}
             >
                 <h2 id="review-title">${plan.title}</h2>
-                ${plan.note ?? nothing} ${changes?.length === 0 ? html`<p>${t('nothingDiffers')}</p>` : nothing} ${conflicts}
+                ${this.#approval(plan)} ${plan.note ?? nothing}
+                ${changes?.length === 0 ? html`<p>${t('nothingDiffers')}</p>` : nothing} ${conflicts}
                 ${changes?.length ? changeList(changes) : nothing}
                 ${changes && plan.needsReason !== false ? whyField(name, comment, plan.typed, isReasonNeeded) : nothing}
                 ${this.#options(plan)} ${changes?.length ? [this.#ending(changes), this.#cancelled(changes)] : nothing}
@@ -293,7 +311,9 @@ export class Review extends Part {
                         class=${plan.isDangerous ? 'primary danger' : 'primary'}
                         ?disabled=${this.#busy || !this.app.session.canWrite || conflicts.length > 0 || changes?.length === 0}
                     >
-                        ${plan.needsApproval && !emergency ? t('propose') : plan.action.replace(/\s*…$/, '')}
+                        ${plan.checked?.some((change) => change.needsApproval) && !emergency
+                            ? t('propose')
+                            : plan.action.replace(/\s*…$/, '')}
                     </button>
                 </footer>
             </form>

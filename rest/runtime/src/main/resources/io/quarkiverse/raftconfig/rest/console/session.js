@@ -67,7 +67,7 @@ export class Session extends Part {
         this.#visit.abort();
         this.#visit = new AbortController();
         const { signal } = this.#visit;
-        const { api, properties } = this.app;
+        const { api, choice } = this.app;
         // Both at once, because each takes time.
         const schema = api.get('schema');
         schema.catch(() => {}); // It is handled below, if the caller may read it.
@@ -82,7 +82,7 @@ export class Session extends Part {
             if (caller.read.length) {
                 this.#live.follow(caller, signal).catch((failure) => signal.aborted || this.app.failed(failure));
                 this.#readStatus(signal);
-                properties.declare((await schema).declarations);
+                choice.declareHere((await schema).declarations);
                 this.app.enter();
                 this.app.deployed.refresh();
             }
@@ -113,6 +113,8 @@ export class Session extends Part {
             this.#live.forget();
             this.app.review.close();
             this.app.properties.clear();
+            this.app.applications.all = [];
+            this.app.choice.other = undefined;
         }
     }
 
@@ -132,7 +134,9 @@ export class Session extends Part {
                 this.status = status;
                 // Nodes with an earlier version don't know it.
                 this.environment = status?.application ? status : this.environment;
-                this.app.properties.activate(this.environment?.application.profiles ?? []);
+                this.app.choice.refresh();
+                // Not awaited, because it may wait for a member that hangs.
+                this.app.applications.refresh();
                 await this.app.api.checkUser();
                 await this.#live.poll(status, signal);
                 await this.app.refreshPage();

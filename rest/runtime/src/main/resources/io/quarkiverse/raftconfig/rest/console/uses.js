@@ -21,6 +21,7 @@ const ELEMENTS_MAX = 50;
  * @property {boolean} [failed] whether it did not answer
  * @property {boolean} [tried] whether it tries another value now, which is not stored
  * @property {boolean} [protected]
+ * @property {boolean} [isPinned] whether it keeps an earlier stored value, because it was started with `startup.values`
  * @property {string} [rejected] the places that have rejected the present value
  * @property {string} [storedAs] the stored property that it uses
  * @property {Other[]} others what it uses instead: one value, or the elements of a list
@@ -36,13 +37,27 @@ const ELEMENTS_MAX = 50;
  */
 
 /**
- * @param {import('./api.js').Api} api
+ * @param {import('./app.js').App} app
  * @param {Shown} shown
  * @returns {Promise<Use[]>} of all nodes
  */
-export async function readUses(api, shown) {
+export async function readUses({ api, applications }, shown) {
     const { members } = await api.get('members');
-    return Promise.all(members.map((/** @type {{ id: string }} */ member) => useOn(api, member.id, shown)));
+    return Promise.all(
+        members.map(async (/** @type {{ id: string }} */ { id }) => {
+            const use = await useOn(api, id, shown);
+            const revision = Number(applications.startupValues.get(id));
+            // What it gets from the store is not the value that is stored now.
+            const isPinned =
+                revision > 0 &&
+                (use.tried ||
+                    (use.storedAs &&
+                        (use.storedAs !== shown.stored.name ||
+                            shown.stored.revision === 0 ||
+                            shown.stored.revision > revision)));
+            return isPinned ? { node: id, isPinned, others: [] } : use;
+        }),
+    );
 }
 
 /**
@@ -110,6 +125,9 @@ function useOf({ name, effective, tried, protected: isProtected, shadowedBy, dep
     if (rejectedBy) {
         return { rejected: rejectedBy.map((/** @type {any} */ it) => it.place).join(', '), others: [] };
     }
+    if (shadowedBy?.source === STORE && shadowedBy.name === name) {
+        return { isPinned: true, others: [] };
+    }
     const isStored = effective || shadowedBy?.source === STORE;
     return {
         tried,
@@ -148,17 +166,23 @@ export function ownName({ environment }) {
  * @param {Shown} shown
  * @param {import('./app.js').App} app
  */
-export function applied(uses, shown, { properties, session }) {
+export function applied(uses, shown, { applications, choice, properties, session }) {
     const answers = uses.filter((use) => !use.failed);
-    const all = answers.length ? answers : [expected(shown)];
+    const all = answers.length || applications.startupValues.size ? answers : [expected(shown)];
     const isSame = new Set(all.map(({ node, old, ...use }) => JSON.stringify(use))).size === 1;
-    if (all.every((use) => !use.tried && !use.rejected && use.storedAs === undefined && use.others.length === 0)) {
+    if (
+        all.every(
+            (use) => !use.tried && !use.rejected && !use.isPinned && use.storedAs === undefined && use.others.length === 0,
+        )
+    ) {
         // Nobody knows: the application does not declare the name, and nothing is stored.
         return nothing;
     }
     return html`<div class="applied" role="status">
         ${isSame
-            ? html`<p><b>${t('uses', { what: ownName(session) })}</b> ${used(all[0], properties)}</p>`
+            ? html`<p>
+                  <b>${t('uses', { what: choice.isShared ? choice.name : ownName(session) })}</b> ${used(all[0], properties)}
+              </p>`
             : html`<ul>
                   ${all.map((use) => html`<li><b>${t('uses', { what: use.node })}</b> ${used(use, properties)}</li>`)}
               </ul>`}
@@ -170,9 +194,11 @@ export function applied(uses, shown, { properties, session }) {
  * @param {Use} use
  * @param {Properties} properties
  */
-function used({ tried, rejected, storedAs, others }, properties) {
+function used({ tried, rejected, isPinned, storedAs, others }, properties) {
     if (rejected) {
         return t('use.earlier', { places: rejected });
+    } else if (isPinned) {
+        return t('use.pinned');
     } else if (tried) {
         return t('use.tried');
     } else if (storedAs !== undefined) {

@@ -14,6 +14,8 @@ const FOUND = {
     part: /(\p{RGI_Emoji})|[[\p{Cc}\p{Cf}\p{Z}\p{Default_Ignorable_Code_Point}]--[ \n\t]]/gv,
     all: /(\p{RGI_Emoji})|[\p{Cc}\p{Cf}\p{Z}\p{Default_Ignorable_Code_Point}]/gv,
 };
+/** Most names and values. They need none of the patterns above, which are slow because they list all emoji. */
+const PLAIN = /^[!-~]*$/;
 /** @type {Record<string, string>} */
 const SIGNS = { ' ': '·', '\n': '↵', '\t': '⇥', '\r': 'CR' };
 
@@ -34,6 +36,9 @@ function sign(character) {
  * @returns {{ text: string, isHidden: boolean }[]}
  */
 function split(text, what = 'whole') {
+    if (PLAIN.test(text)) {
+        return [{ text, isHidden: false }];
+    }
     const parts = [];
     let end = 0;
     for (const { 0: found, 1: emoji, index } of text.matchAll(FOUND[what])) {

@@ -1,0 +1,137 @@
+package io.quarkiverse.raftconfig.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import io.quarkiverse.raftconfig.core.NodeId;
+import io.quarkiverse.raftconfig.follow.Build;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Instances;
+import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.it.cluster.Cluster;
+import io.quarkiverse.raftconfig.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.node.trial.Application;
+import io.quarkiverse.raftconfig.ports.Lanes;
+import io.quarkiverse.raftconfig.ports.WorkTimes;
+import io.quarkiverse.raftconfig.usage.FailedPlace;
+import io.quarkiverse.raftconfig.wire.FeedSettings;
+import io.quarkiverse.raftconfig.wire.TcpFeedTransport;
+import io.quarkiverse.raftconfig.wire.VertxLoop;
+import io.quarkiverse.raftconfig.wire.tls.PeerSecurity;
+import io.quarkiverse.raftconfig.wire.tls.SecretCredentials;
+
+/** The first page of a large store. The followers run in this process, each with its own connection. */
+class ConsoleManyApplicationsIT {
+    private static final int APPLICATIONS = 200;
+    private static final String MARKUP = "<img src=x class=injected>";
+
+    @RegisterExtension
+    static final SharedStore STORE = new SharedStore(1);
+
+    private final VertxLoop loop = new VertxLoop("followers");
+    private final ExecutorService lane = Executors.newSingleThreadExecutor();
+    private final List<FollowerNode> followers = new ArrayList<>();
+    /** The applications that have got a question. */
+    private final Set<String> asked = ConcurrentHashMap.newKeySet();
+
+    @AfterEach
+    void stopTheFollowers() {
+        followers.forEach(follower -> follower.stop(60_000).toCompletableFuture().join());
+        loop.close();
+        lane.shutdown();
+    }
+
+    @Test
+    void twoHundredAreShownInTwoSecondsAndNoneIsAsked() {
+        // given applications with ten properties each
+        for (int number = 0; number < APPLICATIONS; number++) {
+            List<String> fields = new ArrayList<>();
+            for (int property = 0; property < 10; property++) {
+                fields.add("\"%service-" + number + ".setting-" + property + "\": \"1\"");
+            }
+            STORE.request("bob", "PATCH", "properties", "{" + String.join(",", fields) + "}", "application/merge-patch+json");
+        }
+        for (int number = 0; number < APPLICATIONS; number++) {
+            follow(new Build("service-" + number, "0123456789ab", List.of("service-" + number, "prod")));
+        }
+        await().atMost(Cluster.START_TIMEOUT)
+                .until(() -> STORE.request("alice", "GET", "applications").path("applications").size() > APPLICATIONS);
+
+        // when users with empty caches open the console; the fastest counts, because the machine may be busy
+        List<Duration> times = List.of(timeOfFirstPage(), timeOfFirstPage(), timeOfFirstPage());
+
+        // then it is there in time, and only an application that a user chooses is asked
+        System.out.println("The first page with " + APPLICATIONS + " applications took " + times);
+        Assertions.assertThat(times).anyMatch(time -> time.compareTo(Duration.ofSeconds(2)) < 0);
+        Assertions.assertThat(asked).isEmpty();
+        Visitor alice = STORE.visitor("alice").open("");
+        alice.find(".applications a", "service-199").click();
+        alice.sees("service-199 has not answered");
+        Assertions.assertThat(asked).containsExactly("service-199");
+    }
+
+    private static Duration timeOfFirstPage() {
+        Visitor alice = STORE.visitor("alice");
+        long start = System.nanoTime();
+        alice.open("").find(".applications a", "service-199").waitFor();
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
+    @Test
+    void whatAFollowerReportsStaysText() {
+        FailedPlace failed = new FailedPlace("bean" + MARKUP, "reason" + MARKUP);
+        follow(new Build("name" + MARKUP, "<b>build</b>", List.of("prod")))
+                .reportCondition(Instances.one("node" + MARKUP, 0, List.of("old" + MARKUP), List.of(failed))
+                        .with(Map.of(failed, List.of("rejected" + MARKUP)), Map.of("started" + MARKUP, "values" + MARKUP)));
+
+        Visitor alice = STORE.visitor("alice").open("");
+
+        List.of("name", "bean", "reason", "node", "old", "rejected", "started", "values")
+                .forEach(text -> alice.sees(text + MARKUP));
+        alice.sees("<b>build</b>");
+        assertThat(alice.page().locator(".injected")).hasCount(0);
+        alice.find(".applications a", MARKUP).click();
+        assertThat(alice.page().locator("#application")).hasValue("name" + MARKUP);
+        assertThat(alice.page().locator(".injected")).hasCount(0);
+    }
+
+    private FollowerNode follow(Build build) {
+        NodeId id = new NodeId("follower-" + followers.size());
+        TcpFeedTransport transport = new TcpFeedTransport(loop, FeedSettings.of("127.0.0.1", 0, 1),
+                new PeerSecurity(SecretCredentials.withFollowers(STORE.secret(), null, id), false), id);
+        Random random = new Random();
+        FollowerNode follower = new FollowerNode(id, new FollowerNode.Ports(loop, new Lanes(lane, lane, lane, () -> {
+        }), transport, FollowerNode.Keeper.NONE, new WorkTimes()), 0, random);
+        followers.add(follower);
+        follower.start(null, STORE.addresses(), null, random);
+        follower.firstState().toCompletableFuture().join();
+        follower.runs(new Counted(build, asked));
+        return follower;
+    }
+
+    /** Notes that it was asked, and answers as an earlier version does. */
+    private record Counted(Build build, Set<String> asked) implements Application {
+        @Override
+        public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+            asked.add(build.application());
+            return CompletableFuture.completedFuture(new Reply.Checked(List.of()));
+        }
+    }
+}

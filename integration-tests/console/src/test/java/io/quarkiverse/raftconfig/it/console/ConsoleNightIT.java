@@ -1,0 +1,227 @@
+package io.quarkiverse.raftconfig.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+
+import io.quarkiverse.raftconfig.it.cluster.Cluster;
+import io.quarkiverse.raftconfig.it.cluster.Replica;
+
+/** An operator on call, with the ready-made store and two applications that follow it. */
+class ConsoleNightIT {
+    private static final String IN_ORDER = "All running applications are in order";
+
+    @RegisterExtension
+    static final SharedStore STORE = new SharedStore(3);
+
+    private static List<Replica> instances = List.of();
+    private static long evening;
+
+    @BeforeAll
+    static void startTheApplications() {
+        STORE.put("bob", "shop.banner", "Winter sale");
+        STORE.put("bob", "%orders.warehouse.zone", "Europe/Berlin");
+        evening = STORE.put("alice", "payments.limit?approval=none&comment=Evening", "100").path("revision").asLong();
+        instances = List.of(STORE.follower("orders", "orders-1"), STORE.follower("billing", "billing-1"));
+        instances.forEach(Replica::start);
+        instances.forEach(ConsoleNightIT::use);
+    }
+
+    /** Creates its beans. */
+    private static void use(Replica instance) {
+        instance.awaitReady(Cluster.START_TIMEOUT);
+        List.of("/warehouse", "/receipt", "/shop")
+                .forEach(path -> Assertions.assertThat(instance.get(path).status()).isEqualTo(200));
+    }
+
+    @AfterEach
+    void goBackToTheEvening() {
+        STORE.request("alice", "GET", "proposals").path("proposals")
+                .forEach(open -> STORE.request("alice", "DELETE", "proposals/" + open.path("revision") + "?comment=End"));
+        STORE.request("alice", "POST", "rollbacks?approval=none", "{\"toRevision\": " + evening + ", \"comment\": \"End\"}",
+                "application/json");
+    }
+
+    @Test
+    void sheFindsTheFailedBeanUndoesItsCauseAndRollsBackTheRest() {
+        // given an hour of changes
+        Visitor alice = STORE.visitor("alice").open("");
+        alice.sees(IN_ORDER);
+        STORE.put("bob", "%orders.warehouse.zone?comment=New warehouse", "Europe/Hamburg");
+        STORE.put("maria", "%billing.receipt.thanks", "Come again");
+        STORE.put("alice", "quarkus.log.level", "WARN");
+        STORE.put("alice", "payments.limit?approval=none&comment=Large order", "900");
+        STORE.put("bob", "payments.timeout?comment=The bank is slow", "10s");
+        STORE.put("maria", "shop.discount-percent?at=8h", "20");
+
+        // then the first page has the bean, who caused it, who needs a restart, and what waits
+        Locator failure = alice.find(".failure", "Warehouse has failed on 1 of 1 instance");
+        assertThat(failure).containsText("ZoneRulesException");
+        assertThat(failure).containsText("Last change: bob");
+        assertThat(alice.find(".restart", "billing-1")).containsText("receipt.thanks");
+        alice.sees("The bank is slow");
+        alice.sees("the value will be 20");
+        pictures(alice, "overview");
+
+        // when she undoes the cause at its property, then the bean works again
+        failure.getByText("%orders.warehouse.zone").click();
+        alice.sees("orders has rejected a value");
+        alice.doesNotSee("uses this value");
+        assertThat(alice.line("zone")).containsText("rejected");
+        pictures(alice, "failure");
+        failure.getByText("Undo this change").click();
+        alice.dialogButton("Undo").click();
+        alice.sees("orders uses Europe/Berlin");
+        alice.go("Overview");
+        alice.sees("1 application needs attention");
+
+        // when she goes back, then the dialog says that this would wait for another administrator
+        alice.go("History");
+        alice.find(".timeline > li", "Evening").getByText("Go back to this state").click();
+        assertThat(alice.dialog()).containsText("All 4 changes wait for approval, because of payments.limit");
+        assertThat(alice.dialog()).containsText("must also be an administrator, because of quarkus.log.level");
+        assertThat(alice.dialogButton("Propose")).isVisible();
+        assertThat(alice.page().getByLabel("Emergency")).isInViewport();
+        pictures(alice, "rollback");
+
+        // and she can write it at once
+        alice.page().getByLabel("Emergency").check();
+        alice.dialog().getByLabel("Why").fill("Incident");
+        alice.dialogButton("Go back").click();
+        alice.sees("without approval: Incident");
+        alice.go("Overview");
+        alice.sees(IN_ORDER);
+    }
+
+    @Test
+    void anEditChangesTheOwnValueUnlessSheChoosesTheSharedOne() {
+        // when she edits a shared value in the view of one application, then only that one changes
+        Visitor alice = STORE.visitor("alice").open("");
+        alice.find(".applications a", "orders").click();
+        alice.select("shop.banner");
+        alice.sees("orders uses Winter sale stored for all applications");
+        alice.value().fill("Order now");
+        assertThat(alice.page().locator(".effects")).hasText("Changes at once: orders");
+        alice.button("Save").click();
+        alice.sees("orders uses Order now");
+        Assertions.assertThat(instances.get(1).get("/shop").body()).contains("Winter sale");
+
+        // and the form for the shared value says who gets it
+        alice.find(".variants a", "shared").click();
+        assertThat(alice.value()).hasValue("Winter sale");
+        alice.value().fill("Spring sale");
+        alice.sees("Changes at once: billing");
+        alice.sees("Keeps another value: orders");
+        alice.page().getByLabel("Search properties").fill("");
+        pictures(alice, "application");
+        alice.button("Discard").click();
+
+        // and who needs a restart
+        alice.page().locator("#application").selectOption("billing");
+        assertThat(alice.line("zone")).containsText("not stored");
+        alice.select("receipt.thanks");
+        alice.value().fill("Goodbye");
+        alice.sees("Needs a restart: billing");
+    }
+
+    @Test
+    void aTeamSeesOnlyItsApplicationWithTheUnitsAndDefaultsOfItsSettings() {
+        Visitor olga = STORE.visitor("olga").open("");
+        assertThat(olga.page().locator(".applications a")).hasText("orders");
+        olga.select("warehouse.count-every");
+        olga.sees("a schedule, by default 12h");
+
+        olga.select("quarkus.rest-client.bank.read-timeout");
+        olga.value().fill("2s");
+        olga.sees("must be a whole number of milliseconds, such as 2000 for 2s");
+        olga.value().fill("2000");
+        olga.button("Save").click();
+
+        olga.sees("orders uses 2000");
+        assertThat(olga.line("read-timeout")).containsText("2000 ms");
+        olga.doesNotSee("protected");
+    }
+
+    @Test
+    void anApplicationThatIsDownOrIgnoresTheStoreIsNotInOrder() {
+        // given values of an application that does not run
+        STORE.put("bob", "%returns.shop.discount-percent", "90");
+        Visitor alice = STORE.visitor("alice").open("");
+        alice.sees("No connected instance reads the values for %returns.");
+        alice.doesNotSee(IN_ORDER);
+
+        // when it starts without them, then no page claims that it uses them
+        try (Replica returns = STORE.follower("returns", "returns-1")) {
+            returns.set("quarkus.raft-config.startup.values", "none");
+            returns.start();
+            use(returns);
+            alice.sees("returns-1 was started with startup.values=none");
+            alice.open("#/properties/%returns.shop.discount-percent").sees("returns ignores the present value");
+        }
+    }
+
+    @Test
+    void anUndoWarnsIfTheApplicationCouldNotStartAfterIt() {
+        // given half an element, which nobody could check, and its repair
+        STORE.put("bob", "%fees.catalog.fees.late.label", "Late");
+        STORE.put("bob", "%fees.catalog.fees.late.percent", "5");
+        try (Replica fees = STORE.follower("fees", "fees-1")) {
+            fees.start();
+            use(fees);
+
+            // when she is about to undo the repair
+            Visitor alice = STORE.visitor("alice").open("#/properties/%fees.catalog.fees.late.percent");
+            alice.sees("fees uses 5");
+            alice.button("Undo this change…").click();
+
+            // then she is warned, and can go on
+            assertThat(alice.dialog()).containsText("The application could not start in this state.");
+            assertThat(alice.dialogButton("Undo")).isEnabled();
+        }
+    }
+
+    @Test
+    void aProposalNamesItsPropertiesAndWhyItCanNotBeApproved() {
+        // given a proposal of two changes
+        STORE.request("bob", "PATCH", "properties", "{\"payments.limit\": \"200\", \"mail.host\": \"smtp\"}",
+                "application/merge-patch+json");
+
+        // then an administrator who is no approver sees both names, and why she has no button
+        Visitor alice = STORE.visitor("alice").open("#/properties/payments.limit");
+        assertThat(alice.find(".proposal a", "mail.host")).isVisible();
+        alice.sees("you need a role in quarkus.raft-config.rights.approve");
+        alice.go("History");
+        alice.sees("Proposed a change of");
+
+        // when one of them is changed, then its author reads which
+        STORE.put("maria", "mail.host", "other");
+        Visitor bob = STORE.visitor("bob").open("");
+        assertThat(bob.find(".news li", "somebody has changed").locator("a")).hasText("mail.host");
+    }
+
+    /** In light, in dark, and on a phone, where nothing may be wider than the screen. */
+    private static void pictures(Visitor visitor, String name) {
+        Page page = visitor.page();
+        Path drafts = Path.of("target", "pictures");
+        Path directory = name.equals("overview") ? Path.of(System.getProperty("console.pictures")) : drafts;
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+        visitor.screenshot(directory.resolve(name + "-dark.png"));
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
+        visitor.screenshot(directory.resolve(name + ".png"));
+        page.setViewportSize(375, 820);
+        visitor.screenshot(drafts.resolve(name + "-phone.png"));
+        Assertions.assertThat(page.locator("main").evaluate("main => main.scrollWidth <= innerWidth")).isEqualTo(true);
+        page.setViewportSize(1200, 820);
+    }
+}

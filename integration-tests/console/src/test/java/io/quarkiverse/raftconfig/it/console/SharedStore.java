@@ -1,0 +1,140 @@
+package io.quarkiverse.raftconfig.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Playwright;
+
+import io.quarkiverse.raftconfig.it.cluster.Cluster;
+import io.quarkiverse.raftconfig.it.cluster.Ports;
+import io.quarkiverse.raftconfig.it.cluster.Replica;
+import io.quarkiverse.raftconfig.it.cluster.Reply;
+
+/**
+ * The ready-made store for one test class, with approvals. Alice is an administrator, Bob writes, Maria also approves, and Olga
+ * has only the properties of {@code orders}.
+ */
+final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+    private static final String SETTING = "quarkus.raft-config.";
+    private static final Map<String, String> ROLES = Map.of("alice", "raft-config-admin", "bob", "raft-config-write",
+            "maria", "raft-config-write,managers", "olga", "orders");
+
+    private final Path directory = Path.of(System.getProperty("console.directory")).resolveSibling("store");
+    private final int size;
+    private final List<String> addresses = new ArrayList<>();
+    private final List<Replica> followers = new ArrayList<>();
+    private final List<Visitor> visitors = new ArrayList<>();
+    private @Nullable Cluster cluster;
+    private @Nullable Playwright playwright;
+    private @Nullable Browser browser;
+
+    /** @param size how many members it has */
+    SharedStore(int size) {
+        this.size = size;
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        Path chromium = Nodes.chromium();
+        cluster = Cluster.of(Path.of(System.getProperty("console.store")), directory, Cluster.SMALL_JVM, size);
+        for (Replica member : cluster.replicas()) {
+            String port = Ports.free(1).get(0).toString();
+            addresses.add("127.0.0.1:" + port);
+            member.set(SETTING + "followers.host", "127.0.0.1");
+            member.set(SETTING + "followers.port", port);
+            member.set(SETTING + "names.approval", "payments.*");
+            member.set(SETTING + "rights.approve", "managers");
+            member.set(SETTING + "rights.prefixes.\"%orders.\".write", "orders");
+            member.set(SETTING + "console.color", "#b3261e");
+            ROLES.forEach((user, roles) -> {
+                member.set("quarkus.security.users.embedded.users." + user, "of " + user);
+                member.set("quarkus.security.users.embedded.roles." + user, roles);
+            });
+        }
+        cluster.start();
+        playwright = Playwright.create();
+        browser = Nodes.launch(playwright, chromium);
+    }
+
+    private Replica member() {
+        return Objects.requireNonNull(cluster).replicas().get(0);
+    }
+
+    /** Where followers connect. */
+    List<String> addresses() {
+        return addresses;
+    }
+
+    String secret() {
+        return member().setting(SETTING + "peer.secret");
+    }
+
+    /** The application of this module, under another name. It is not started yet. */
+    Replica follower(String application, String id) {
+        Replica follower = new Replica(id, Ports.free(1).get(0), directory.resolve(id),
+                Path.of(System.getProperty("console.app")), Cluster.SMALL_JVM, Map.of(SETTING + "application", application,
+                        SETTING + "follow", String.join(",", addresses), SETTING + "peer.secret", secret()));
+        follower.unset(SETTING + "data-dir");
+        followers.add(follower);
+        return follower;
+    }
+
+    /** @param name may have a query */
+    JsonNode put(String user, String name, String value) {
+        return request(user, "PUT", "properties/" + name, value, "text/plain");
+    }
+
+    JsonNode request(String user, String method, String path) {
+        return request(user, method, path, null, "application/json");
+    }
+
+    /** @param path within the HTTP API, not encoded */
+    JsonNode request(String user, String method, String path, @Nullable String body, String type) {
+        Reply reply = member().ask(Cluster.START_TIMEOUT, method,
+                "/raft-config/v1/" + path.replace("%", "%25").replace(" ", "%20"), body, "Authorization",
+                Nodes.credentials(user), "Content-Type", type);
+        assertThat(reply.isSuccess()).as(reply.body()).isTrue();
+        return reply.json();
+    }
+
+    /** A user with a new browser, which shows no page yet. */
+    Visitor visitor(String user) {
+        var options = new Browser.NewContextOptions().setLocale("en-US").setViewportSize(1200, 820).setDeviceScaleFactor(1.5)
+                .setExtraHTTPHeaders(Map.of("Authorization", Nodes.credentials(user)));
+        Visitor visitor = new Visitor(Objects.requireNonNull(browser).newContext(options), member().uri());
+        visitors.add(visitor);
+        return visitor;
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        List<Visitor> leaving = List.copyOf(visitors);
+        visitors.clear();
+        leaving.forEach(
+                visitor -> visitor.leave(context.getExecutionException().isPresent() ? context.getDisplayName() : null));
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        followers.forEach(Replica::close);
+        if (cluster != null) {
+            cluster.close();
+        }
+        if (playwright != null) {
+            playwright.close();
+        }
+    }
+}

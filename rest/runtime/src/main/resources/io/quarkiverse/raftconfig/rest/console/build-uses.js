@@ -1,0 +1,95 @@
+import { html, nothing } from './lit/lit-html.js';
+import { candidates } from './applications.js';
+import { profiled } from './names.js';
+import { value } from './parts.js';
+import { STORE } from './properties-model.js';
+import { t } from './texts.js';
+import { place, sourceName } from './uses.js';
+import { visible } from './visible.js';
+
+/**
+ * What a build of another application does with a name. One instance answers for it. Failures and restarts are those that all
+ * instances have reported.
+ *
+ * @typedef {object} BuildUse
+ * @property {string} id of the build
+ * @property {boolean} [failed] whether it did not answer
+ * @property {any} [property] the stored property that wins there; missing if there is none
+ */
+
+/** Longer names with the same beginning are in the response too. */
+const PAGE = 1_000;
+
+/**
+ * @param {import('./api.js').Api} api
+ * @param {import('./applications.js').Application} application
+ * @param {string} plain a name without a profile
+ * @returns {Promise<BuildUse[]>}
+ */
+export function readBuildUses(api, { name, builds }, plain) {
+    const read = async (/** @type {import('./applications.js').Build} */ build) => {
+        const query = { build: build.id, prefix: plain, limit: PAGE };
+        const page = await api.get(`applications/${encodeURIComponent(name)}/effective`, { query }).catch(() => null);
+        const [property] = candidates(build, plain).flatMap(
+            (candidate) => page?.properties.find((/** @type {any} */ stored) => stored.name === candidate) ?? [],
+        );
+        return { id: build.id, failed: !page || (!property && 'next' in page), property };
+    };
+    return Promise.all(builds.map(read));
+}
+
+/**
+ * @param {import('./applications.js').Application} application
+ * @param {BuildUse[]} uses
+ * @param {string} plain
+ * @param {import('./session.js').Session} session
+ */
+export function buildUses({ name, builds }, uses, plain, session) {
+    return html`<div class="applied" role="status">
+        ${builds.map((build) => {
+            const use = uses.find(({ id }) => id === build.id);
+            return html`<p>
+                    <b translate="no">${visible(builds.length > 1 ? `${name} (${build.id})` : name)}</b>
+                    ${use ? described(use, build, plain, session) : t('loading')}
+                </p>
+                ${build.restartPending.names.includes(plain) && !use?.property?.keptBy
+                    ? html`<p class="pending">${t('keptUntilRestart')}</p>`
+                    : nothing}`;
+        })}
+    </div>`;
+}
+
+/**
+ * @param {BuildUse} use
+ * @param {import('./applications.js').Build} build
+ * @param {string} plain
+ * @param {import('./session.js').Session} session
+ */
+function described({ failed, property }, build, plain, session) {
+    if (build.failed.some(({ names }) => names?.includes(plain))) {
+        // The details are below.
+        return t('state.failed');
+    } else if (failed) {
+        return t('use.unknown');
+    } else if (build.startupValues) {
+        return t('use.startupValues');
+    } else if (!property) {
+        return t(session.may('read', plain) ? 'use.deployed' : 'use.noOwn');
+    }
+    const { name, rejectedBy, shadowedBy, effect, effective, keptBy } = property;
+    if (rejectedBy) {
+        const places = rejectedBy.map((/** @type {any} */ rejection) => `${rejection.place} (${rejection.reason})`);
+        return visible(t('use.rejected', { places: places.join(', ') }));
+    } else if (shadowedBy) {
+        return visible(
+            t('use.from', { source: shadowedBy.source === STORE ? shadowedBy.name : sourceName(shadowedBy.source) }),
+        );
+    } else if (effect === 'unused' || !effective) {
+        return t(effect === 'unused' ? 'use.unread' : 'use.notNow');
+    } else if (keptBy) {
+        return visible(t('use.old', { places: keptBy.map(place).join(', ') }));
+    }
+    const [profile] = profiled(name);
+    return html`${t('use.value')} ${value(property.value, property.masked)}
+        <span class="muted">${profile ? t('storedFor', { profile: profile.slice(0, -1) }) : t('storedForAll')}</span>`;
+}

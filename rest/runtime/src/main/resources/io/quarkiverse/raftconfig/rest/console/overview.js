@@ -1,0 +1,130 @@
+import { html, nothing } from './lit/lit-html.js';
+import { winner } from './applications.js';
+import { addressOf } from './names.js';
+import { Part } from './part.js';
+import { links, planList, some } from './parts.js';
+import { t } from './texts.js';
+import { visible } from './visible.js';
+
+/** @typedef {import('./applications.js').Application} Application */
+
+const PLANS_MAX = 10;
+
+/** The first page of a shared store: is everything in order? */
+export class Overview extends Part {
+    enter() {
+        this.refresh().catch(() => {}); // They are read again soon.
+    }
+
+    refresh() {
+        return this.app.plans.refresh();
+    }
+
+    /** What all pages must say, because the values on them are not those in use. */
+    banners() {
+        const { applications, choice, failures, route } = this.app;
+        const nodes = Map.groupBy(applications.startupValues, ([, values]) => values);
+        // A store with one application has no other link to this page.
+        const hasFailures = failures.all.length > 0 && !choice.isShared && route[0] !== 'overview';
+        return html`${[...nodes].map(
+            ([values, entries]) =>
+                html`<p class="banner" role="alert">
+                    ${visible(t('startedWith', { n: entries.length, nodes: some(entries.map(([node]) => node)), values }))}
+                </p>`,
+        )}
+        ${hasFailures ? html`<p class="banner" role="alert"><a href="#/overview">${t('someFailed')}</a></p>` : nothing}`;
+    }
+
+    /** @returns {string[]} what this page can't vouch for */
+    #gaps() {
+        const { isCurrent, missingMembers, unknown, absent } = this.app.applications;
+        if (!isCurrent) {
+            return [t('noApplications')];
+        }
+        return [
+            missingMembers.length ? t('missingMembers', { nodes: some(missingMembers) }) : '',
+            unknown ? t('unknownInstances', { n: unknown }) : '',
+            absent.length ? t('absentProfiles', { profiles: some(absent.map((profile) => `%${profile}`)) }) : '',
+        ].filter(Boolean);
+    }
+
+    /**
+     * @param {Application} application
+     * @returns {string[]} empty if it is in order
+     */
+    #troubles({ builds, lowestRevision }) {
+        return [
+            builds.some((build) => build.failed.length) ? t('state.failed') : '',
+            builds.some((build) => build.restartPending.instances) ? t('state.restart') : '',
+            builds.some((build) => build.startupValues) ? t('state.startupValues') : '',
+            lowestRevision < this.app.applications.settledRevision ? t('state.behind', { revision: lowestRevision }) : '',
+        ].filter(Boolean);
+    }
+
+    render() {
+        const { applications, failures, properties, proposals, session } = this.app;
+        if (applications.isCurrent === undefined || !properties.loaded) {
+            return html`<p class="notice muted">${t('loading')}</p>`;
+        }
+        const rows = applications.all
+            .map((application) => ({ ...application, troubles: this.#troubles(application) }))
+            .sort((a, b) => b.troubles.length - a.troubles.length);
+        const troubled = rows.filter(({ troubles }) => troubles.length).length;
+        const gaps = this.#gaps();
+        const isFine = !troubled && !gaps.length && session.canWrite && rows.length > 0;
+        const restarts = applications.builds.filter(({ build }) => build.restartPending.instances);
+        /** @type {import('./parts.js').PlanEvent[]} */
+        const plans = [];
+        properties.dropped.forEach((plan) => plans.push({ ...plan, event: 'DROPPED' }));
+        properties.planned.forEach((plan) => plans.push({ ...plan, event: 'PLANNED' }));
+        return html`<section class="page overview">
+            <h2 class=${isFine ? 'good' : ''}>
+                ${t(troubled ? 'needAttention' : isFine ? 'allInOrder' : 'notAllKnown', { n: troubled })}
+            </h2>
+            ${gaps.map((text) => html`<p class="conflict">${text}</p>`)} ${failures.render(failures.all)}
+            ${restarts.map(({ application, build }) => restart(application, build, properties))}
+            ${proposals.section(proposals.all)}
+            ${plans.length
+                ? html`<h3>${t('planned')}</h3>
+                      ${planList(plans, PLANS_MAX)}`
+                : nothing}
+            <h3>${t('applications')}</h3>
+            <ul class="applications">
+                ${rows.map((application) => row(application, applications.isCurrent))}
+            </ul>
+        </section>`;
+    }
+}
+
+/**
+ * Who needs a restart, and for which properties.
+ *
+ * @param {string} application
+ * @param {import('./applications.js').Build} build
+ * @param {import('./properties-model.js').Properties} properties
+ */
+function restart(application, build, properties) {
+    const { instances: count, nodes, names } = build.restartPending;
+    const stored = names.map((name) => winner(build, name, properties));
+    return html`<section class="conflict restart">
+        <p>
+            <b translate="no">${visible(application)}</b>:
+            ${visible(t('needRestart', { count, n: build.instances, nodes: some(nodes, count) }))} ${links(stored, application)}
+        </p>
+        ${build.failed.length ? html`<p><b>${t('repairFirst')}</b></p>` : nothing}
+    </section>`;
+}
+
+/**
+ * @param {Application & { troubles: string[] }} application
+ * @param {boolean | undefined} isCurrent
+ */
+function row({ name, instances, builds, troubles }, isCurrent) {
+    const ids = builds.map((build) => (builds.length > 1 ? `${build.id} × ${build.instances}` : build.id));
+    return html`<li>
+        <a translate="no" href=${addressOf('', name)}>${visible(name)}</a>
+        <span class=${troubles.length ? 'bad' : 'good'}>${troubles.join(', ') || (isCurrent ? t('state.fine') : '')}</span>
+        <span class="muted">${t('instances', { n: instances })}</span>
+        <code class="muted" translate="no" title=${t('build')}>${visible(ids.join(', '))}</code>
+    </li>`;
+}
