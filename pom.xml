@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
     <modelVersion>4.0.0</modelVersion>
 
     <groupId>io.quarkiverse.raftconfig</groupId>
@@ -22,7 +23,8 @@
             <organizationUrl>https://github.com/quarkiverse</organizationUrl>
         </developer>
     </developers>
-    <scm>
+    <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false"
+         child.scm.url.inherit.append.path="false">
         <connection>scm:git:https://github.com/quarkiverse/quarkus-raft-config.git</connection>
         <developerConnection>scm:git:git@github.com:quarkiverse/quarkus-raft-config.git</developerConnection>
         <url>https://github.com/quarkiverse/quarkus-raft-config</url>
@@ -94,7 +96,8 @@
         <toolchains-plugin.version>3.2.0</toolchains-plugin.version>
         <source-plugin.version>3.3.1</source-plugin.version>
         <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
-        <artifact-plugin.version>3.6.1</artifact-plugin.version>
+        <gpg-plugin.version>3.2.8</gpg-plugin.version>
+        <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
         <exec-plugin.version>3.5.1</exec-plugin.version>
         <pitest.version>1.30.2</pitest.version>
         <pitest-junit5.version>1.2.3</pitest-junit5.version>
@@ -375,10 +378,6 @@
                 <plugin>
                     <artifactId>maven-javadoc-plugin</artifactId>
                     <version>${javadoc-plugin.version}</version>
-                </plugin>
-                <plugin>
-                    <artifactId>maven-artifact-plugin</artifactId>
-                    <version>${artifact-plugin.version}</version>
                 </plugin>
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
@@ -726,7 +725,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- What a repository of artifacts asks for: ./mvnw install -Prelease -DskipTests -DskipITs -->
+            <!-- Sources, Javadoc, SBOMs and signatures, for .ci/release. -->
             <id>release</id>
             <build>
                 <plugins>
@@ -755,6 +754,33 @@
                             <quiet>true</quiet>
                             <notimestamp>true</notimestamp>
                         </configuration>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.cyclonedx</groupId>
+                        <artifactId>cyclonedx-maven-plugin</artifactId>
+                        <version>${cyclonedx-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>makeBom</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                        <configuration>
+                            <outputFormat>json</outputFormat>
+                            <includeProvidedScope>false</includeProvidedScope>
+                        </configuration>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-gpg-plugin</artifactId>
+                        <version>${gpg-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>sign</goal>
+                                </goals>
+                            </execution>
+                        </executions>
                     </plugin>
                 </plugins>
             </build>
