@@ -316,7 +316,7 @@ class ArchitectureTest {
                         // LiveJobsProcessor registers these members.
                         "SchedulerInsides",
                         // In static initializers.
-                        "Generation", "HttpInsides", "Quarkus3", "Route",
+                        "Generation", "HttpInsides", "MapDbLibrary", "Quarkus3", "Route",
                         // The class that SmallRye Config has generated for a mapping, and one with a constant name.
                         "Quarkus4");
     }

@@ -116,7 +116,8 @@ public final class NextStart {
                 .filter(it -> !schema.declarationsOf(it).isEmpty())
                 .forEach(it -> needs.add(new ReaderNeed(it, causes, readers.inputs(it), schema, values, config)));
         among(groupsByPrefix, around).forEach(it -> needs.add(new MappingNeed(it, causes, schema, config, validator)));
-        among(pointsByName, around).stream().filter(causes::concern).forEach(it -> needs.add(new InjectionNeed(it, causes, config)));
+        among(pointsByName, around).stream().filter(causes::concern)
+                .forEach(it -> needs.add(new InjectionNeed(it, causes, config)));
         among(platformByPrefix, around).forEach(it -> needs.add(new PlatformNeed(it, causes, readers, config)));
         causes.names().stream().filter(causes::isWritten).flatMap(it -> readers.stepsReading(it).stream()).distinct()
                 .forEach(it -> needs.add(new StepNeed(it, causes, config)));

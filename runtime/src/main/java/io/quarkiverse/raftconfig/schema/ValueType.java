@@ -9,7 +9,6 @@ import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,7 +23,7 @@ import io.quarkus.arc.impl.ParameterizedTypeImpl;
 public record ValueType(String raw, List<ValueType> arguments) {
     private static final Set<String> COLLECTIONS = Set.of("java.util.List", "java.util.Set", "java.util.Map");
 
- public ValueType {
+    public ValueType {
         arguments = List.copyOf(arguments);
     }
 

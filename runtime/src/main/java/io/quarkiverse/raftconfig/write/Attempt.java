@@ -25,7 +25,9 @@ final class Attempt {
     volatile List<Violation> startProblems = List.of();
     /** With what the rules have added. */
     volatile Write write;
-    /** False if {@link Rules#needCurrentState} has found that no stored value matters. Then the next start is checked already. */
+    /**
+     * False if {@link Rules#needCurrentState} has found that no stored value matters. Then the next start is checked already.
+     */
     volatile boolean dependsOnState;
     /** The rule that is being checked; null between rules. */
     volatile @Nullable Rule rule;

@@ -147,7 +147,7 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
     /** The changes of both branches. */
     Stream<Change> changes() {
         return transaction.otherwise().isEmpty() ? transaction.changes().stream()
- : Stream.concat(transaction.changes().stream(), transaction.otherwise().stream());
+                : Stream.concat(transaction.changes().stream(), transaction.otherwise().stream());
     }
 
     /**
@@ -155,7 +155,8 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
      * value for its end, which needs no check.
      */
     Stream<Change> concerned() {
-        return (kind == Kind.BEGIN || internal.isEmpty() ? changes() : Stream.concat(changes(), internal.stream())).map(InternalNames::meant);
+        return (kind == Kind.BEGIN || internal.isEmpty() ? changes() : Stream.concat(changes(), internal.stream()))
+                .map(InternalNames::meant);
     }
 
     /** Without values. */

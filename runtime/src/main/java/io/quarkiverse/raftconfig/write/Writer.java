@@ -153,7 +153,7 @@ public final class Writer {
         boolean needsRead = write.target() != null || rules.needCurrentState(write)
                 || (write.isOnlyChecked() && write.origin() != Write.Origin.FOLLOWER) || isBranchUnclear(write, local);
         attempt.dependsOnState = needsRead;
-boolean isKnownRetry = retries.mayBeOne(write, local);
+        boolean isKnownRetry = retries.mayBeOne(write, local);
         if (!needsRead && !isKnownRetry) {
             return next.apply(local);
         } else if (isKnownRetry || write.is(Write.Option.AFTER_READ)) {
@@ -171,7 +171,8 @@ boolean isKnownRetry = retries.mayBeOne(write, local);
         Transaction transaction = write.transaction();
         return !transaction.compares().isEmpty() && Policy.requires(Rule.OTHER_APPLICATIONS, write) && node.cluster() != null
                 && node.mayMeetOtherBuilds()
-                && (write.kind() == Write.Kind.UNDO || !transaction.otherwise().isEmpty() || Inquiries.comparesFail(transaction, local));
+                && (write.kind() == Write.Kind.UNDO || !transaction.otherwise().isEmpty()
+                        || Inquiries.comparesFail(transaction, local));
     }
 
     private static boolean followsFromState(Write write) {

@@ -1,10 +1,9 @@
 package io.quarkiverse.raftconfig.node.feed;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.core.ClusterId;
@@ -45,7 +44,7 @@ public final class MemberFeed {
     private final FeedServer server;
     private final Alarm tick;
     private final AtomicBoolean isPublishQueued = new AtomicBoolean();
-private int limit;
+    private int limit;
     private long confirmedAtMillis;
     private volatile boolean closed;
 
