@@ -47,8 +47,9 @@ record Route(String method, String prefix, Pattern path, Access access) {
         String verb = Stream.of(method.getAnnotations()).map(it -> it.annotationType().getAnnotation(HttpMethod.class))
                 .filter(Objects::nonNull).findFirst().orElseThrow().value();
         String template = method.getAnnotation(Path.class).value();
- String path = template.replaceAll("\\{\\w+}", "[^/]+");
-        return new Route(verb, template.replaceFirst("\\{.*", ""), Pattern.compile(path + "/?"), method.getAnnotation(Access.class));
+        String path = template.replaceAll("\\{\\w+}", "[^/]+");
+        return new Route(verb, template.replaceFirst("\\{.*", ""), Pattern.compile(path + "/?"),
+                method.getAnnotation(Access.class));
     }
 
     /**

@@ -1,9 +1,7 @@
 package io.quarkiverse.raftconfig.rest.http;
 
 import java.time.Instant;
-
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

@@ -1,8 +1,5 @@
 package io.quarkiverse.raftconfig.rest.http;
 
-import java.util.Map;
-import java.util.stream.Stream;
-
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -11,8 +8,10 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,8 @@ public final class TextDecoder {
     /** Editors on Windows and PowerShell write this at the beginning of a file. */
     private static final String BYTE_ORDER_MARK = "\ufeff";
     /** UTF-32 comes first, because its marks begin like those of UTF-16. */
-    private static final List<Map.Entry<Charset, byte[]>> MARKS = Stream.of("UTF-32LE", "UTF-32BE", "UTF-8", "UTF-16LE", "UTF-16BE")
+    private static final List<Map.Entry<Charset, byte[]>> MARKS = Stream
+            .of("UTF-32LE", "UTF-32BE", "UTF-8", "UTF-16LE", "UTF-16BE")
             .map(Charset::forName).map(charset -> Map.entry(charset, BYTE_ORDER_MARK.getBytes(charset))).toList();
     /** The JDK replaces invalid bytes with this. */
     private static final char REPLACEMENT = '\ufffd';
@@ -38,7 +38,7 @@ public final class TextDecoder {
      */
     public static String decode(byte[] text, Charset declared) {
         for (Map.Entry<Charset, byte[]> marked : MARKS) {
- byte[] mark = marked.getValue();
+            byte[] mark = marked.getValue();
             if (text.length >= mark.length && Arrays.equals(text, 0, mark.length, mark, 0, mark.length)) {
                 return decodeAll(Arrays.copyOfRange(text, mark.length, text.length), marked.getKey());
             }
