@@ -35,8 +35,7 @@ final class Undo {
 
     /**
      * Whether {@code write} is an undo after which all properties have the values that they had before the undone revision.
-     * With
-     * later changes, it produces a state that never existed.
+     * With later changes, it produces a state that never existed.
      */
     static boolean restoresState(Write write, Basis basis) {
         if (!mayBeOne(write)) {
