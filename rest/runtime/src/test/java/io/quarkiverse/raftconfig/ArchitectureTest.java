@@ -308,7 +308,8 @@ class ArchitectureTest {
         assertThat(MAIN.stream().filter(type -> type.getMethodCallsFromSelf().stream()
                 .anyMatch(it -> byName.matcher(it.getTarget().getFullName()).find()))
                 .map(type -> type.getEnclosingClass().orElse(type).getSimpleName()).distinct())
-                .containsExactlyInAnyOrder("Allowed", "CheckedTypes", "Constraints", "Conversion", "MappingGroup", "ValueType",
+                .containsExactlyInAnyOrder("AllowedValues", "CheckedTypes", "Constraints", "Conversion", "MappingGroup",
+                        "ValueType",
                         // Quarkus registers the interfaces of REST clients.
                         "Calls",
                         // Their build steps register these resources.

@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.state.VisibleState;
 import io.quarkiverse.raftconfig.write.CallerName;
 import io.quarkiverse.raftconfig.write.StoredSecrets;
 import io.quarkiverse.raftconfig.write.Write;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 import io.quarkiverse.raftconfig.write.Writer;
 import io.quarkiverse.raftconfig.write.Written;
 import io.smallrye.mutiny.Multi;
@@ -39,19 +39,19 @@ import io.smallrye.mutiny.subscription.BackPressureStrategy;
  */
 public final class ConfigClient {
     private final NodeCalls calls;
-    private final WriteRules rules;
+    private final WriteValidator rules;
     private final Writer writer;
     private final Watches watches;
     private final LiveParts parts;
     private final Supplier<Executor> answers;
 
     /** For a node without an application that follows changes. */
-    public ConfigClient(Node node, WriteRules rules, CallingThread thread, int watchesMax) {
+    public ConfigClient(Node node, WriteValidator rules, CallingThread thread, int watchesMax) {
         this(node, rules, thread, watchesMax, new LiveParts(ClearState.EMPTY::seen, Runnable::run));
     }
 
     /** @param watchesMax the most watches that may be open at once */
-    public ConfigClient(Node node, WriteRules rules, CallingThread thread, int watchesMax, LiveParts parts) {
+    public ConfigClient(Node node, WriteValidator rules, CallingThread thread, int watchesMax, LiveParts parts) {
         this.parts = parts;
         this.calls = new NodeCalls(node, thread);
         this.rules = rules;
@@ -79,7 +79,7 @@ public final class ConfigClient {
         return calls;
     }
 
-    public WriteRules rules() {
+    public WriteValidator rules() {
         return rules;
     }
 

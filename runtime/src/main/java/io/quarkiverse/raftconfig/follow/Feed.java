@@ -26,13 +26,13 @@ final class Feed {
     /** Null until the follower wants the steps of this cluster. */
     private @Nullable StepWriter steps;
     /** What the follower has, as long as this node is behind it. */
-    private @Nullable Known known;
+    private @Nullable ResumePoint known;
     private long confirmedAtMillis;
     private long aliveAtMillis;
 
     /** What the follower has reported of itself and those below it. */
     @Nullable
-    Below reported;
+    SubtreeSummary reported;
     List<Build> announced = List.of(Build.UNKNOWN);
     Outdated outdated = Outdated.NONE;
     Frame.Census counted = Frame.Census.EMPTY;
@@ -46,7 +46,7 @@ final class Feed {
 
     /** The next frame; null if the follower has all that there is. */
     @Nullable
-    Frame next(long now, @Nullable Standing standing) {
+    Frame next(long now, @Nullable FeedStatus standing) {
         Frame first = queued.poll();
         if (first != null || standing == null || isRefused()) {
             return first;
@@ -62,13 +62,13 @@ final class Feed {
     }
 
     /** Signs of life run down the tree in one wave, so that the age does not grow at each node by up to a second. */
-    private boolean isAliveDue(long now, Standing standing) {
+    private boolean isAliveDue(long now, FeedStatus standing) {
         return !standing.cluster().equals(cluster)
                 || standing.confirmedAtMillis() - confirmedAtMillis >= Timing.ALIVE_MILLIS * 3 / 4
                 || now - aliveAtMillis >= Timing.ALIVE_MILLIS * 3 / 2;
     }
 
-    private Frame alive(long now, Standing standing) {
+    private Frame alive(long now, FeedStatus standing) {
         if (!standing.cluster().equals(cluster)) {
             steps = null;
             cluster = standing.cluster();
@@ -81,7 +81,7 @@ final class Feed {
     }
 
     private boolean begin(StepWriter its, PublishedState state) {
-        Known old = known;
+        ResumePoint old = known;
         if (old != null && old.revision() > state.revision()) {
             return false;
         } else if (old != null && state.had(old.revision(), old.hash())) {
@@ -131,13 +131,13 @@ final class Feed {
 
     /** A follower of an earlier version reports only how many there are. */
     Frame.Census census() {
-        Below all = below();
+        SubtreeSummary all = below();
         return all.followers() == 0 || !counted.builds().isEmpty() ? counted
                 : Frame.Census.of(Build.UNKNOWN, Instances.of(all.followers(), all.lowestRevision()));
     }
 
     /** Until the follower has reported, it counts as one without a state. */
-    Below below() {
-        return isRefused() ? Below.NONE : reported == null ? new Below(1, 0) : reported;
+    SubtreeSummary below() {
+        return isRefused() ? SubtreeSummary.NONE : reported == null ? new SubtreeSummary(1, 0) : reported;
     }
 }

@@ -64,7 +64,7 @@ public final class Following {
     /** From when a node without a state accepts one that nobody confirms. The wait begins when it first meets such a source. */
     private long acceptsAgedAtMillis = Long.MAX_VALUE;
 
-    private Below reported = Below.NONE;
+    private SubtreeSummary reported = SubtreeSummary.NONE;
     private long reportedAtMillis;
     private Build own = Build.UNKNOWN;
     /** What the source knows of the builds on this node and below it. */
@@ -90,14 +90,14 @@ public final class Following {
         this.random = random;
         this.self = random.nextLong();
         this.dialAtMillis = settings.addresses().isEmpty() ? Long.MAX_VALUE : 0;
-        Standing kept = serving.standing();
+        FeedStatus kept = serving.standing();
         if (kept != null) {
             formerClusters.addAll(kept.formerClusters());
         }
     }
 
     /** The state that this node shows; null before the first. It changes in {@link #step} only. */
-    public @Nullable Standing standing() {
+    public @Nullable FeedStatus standing() {
         return serving.standing();
     }
 
@@ -182,7 +182,7 @@ public final class Following {
 
     /** Whether this node has no state, or an earlier one of this cluster. */
     private boolean lacks(ClusterId cluster, long revision) {
-        Standing mine = standing();
+        FeedStatus mine = standing();
         return mine == null || (mine.cluster().equals(cluster) && mine.state().revision() < revision);
     }
 
@@ -270,7 +270,7 @@ public final class Following {
 
     /** Why this node must not follow a source; null if it may. */
     private @Nullable Reason objection(long now, Frame.Alive alive) {
-        Standing mine = standing();
+        FeedStatus mine = standing();
         if (alive.path().contains(self) || alive.path().size() >= PATH_MAX) {
             return Reason.RING;
         } else if (isAged(alive) && !lacks(alive.cluster(), alive.revision())) {
@@ -288,16 +288,16 @@ public final class Following {
     }
 
     private boolean isBehind(Frame.Alive alive) {
-        Standing mine = standing();
+        FeedStatus mine = standing();
         return mine != null && mine.cluster().equals(alive.cluster()) && alive.revision() < mine.state().revision();
     }
 
     private void onAlive(long now, Source its, Frame.Alive alive) {
         formerClusters.addAll(alive.formerClusters());
-        Standing mine = standing();
+        FeedStatus mine = standing();
         PublishedState state = mine != null && mine.cluster().equals(alive.cluster()) ? mine.state() : null;
         if (its.take(now, alive, isBehind(alive))) {
-            sendUp(its, List.of(new Frame.Resume(alive.cluster(), state == null ? null : Known.of(state))));
+            sendUp(its, List.of(new Frame.Resume(alive.cluster(), state == null ? null : ResumePoint.of(state))));
         }
         if (mine == null || state == null) {
             return;
@@ -313,7 +313,7 @@ public final class Following {
     }
 
     private void onPart(long now, Source its, Frame.Part part) {
-        Standing mine = standing();
+        FeedStatus mine = standing();
         try {
             its.step.add(part.bytes().toArray());
             if (part.last()) {
@@ -324,7 +324,7 @@ public final class Following {
         }
     }
 
-    private void apply(long now, Source its, PublishedState next, @Nullable Standing mine) {
+    private void apply(long now, Source its, PublishedState next, @Nullable FeedStatus mine) {
         boolean isSameCluster = mine != null && mine.cluster().equals(its.cluster);
         if (mine != null && !isSameCluster) {
             formerClusters.add(mine.cluster());
@@ -341,7 +341,7 @@ public final class Following {
     }
 
     private void show(Source its, PublishedState state, long confirmedAtMillis) {
-        serving.publish(new Standing(Objects.requireNonNull(its.cluster), state, confirmedAtMillis, path(its.path),
+        serving.publish(new FeedStatus(Objects.requireNonNull(its.cluster), state, confirmedAtMillis, path(its.path),
                 List.copyOf(formerClusters)));
     }
 
@@ -365,13 +365,13 @@ public final class Following {
     /** The followers of this node stay: most often it has another source before they notice. */
     private void lost(long now) {
         source = null;
-        reported = Below.NONE;
+        reported = SubtreeSummary.NONE;
         referredTo.addAll(spare);
         spare = List.of();
         dialAtMillis = Math.min(dialAtMillis, now + random.nextLong(Timing.REDIAL_MILLIS));
-        Standing mine = standing();
+        FeedStatus mine = standing();
         if (mine != null) {
-            serving.publish(new Standing(mine.cluster(), mine.state(), mine.confirmedAtMillis(), path(List.of()),
+            serving.publish(new FeedStatus(mine.cluster(), mine.state(), mine.confirmedAtMillis(), path(List.of()),
                     List.copyOf(formerClusters)));
         }
     }
@@ -391,9 +391,9 @@ public final class Following {
     }
 
     private void report(long now, Source its) {
-        Standing mine = standing();
+        FeedStatus mine = standing();
         long revision = mine != null && mine.cluster().equals(its.cluster) ? mine.state().revision() : 0;
-        Below below = serving.below().and(new Below(1, revision));
+        SubtreeSummary below = serving.below().and(new SubtreeSummary(1, revision));
         long pauseMillis = below.equals(reported) ? Timing.ALIVE_MILLIS : Timing.REPORT_MILLIS_MIN;
         if (now - reportedAtMillis >= pauseMillis) {
             reported = below;

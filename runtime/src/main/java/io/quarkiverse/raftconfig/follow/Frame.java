@@ -29,11 +29,11 @@ public sealed interface Frame {
      * @param cluster of the {@link Alive}
      * @param known the state that the follower has of this cluster; null for none
      */
-    record Resume(ClusterId cluster, @Nullable Known known) implements Frame {
+    record Resume(ClusterId cluster, @Nullable ResumePoint known) implements Frame {
     }
 
     /** From a follower, about once a second and after changes: who has which revision. Includes the follower itself. */
-    record Report(Below below) implements Frame {
+    record Report(SubtreeSummary below) implements Frame {
     }
 
     /**

@@ -79,9 +79,9 @@ public final class FrameCodec {
             .add(2, Frame.Resume.class, (out, it) -> out.field(it.cluster(), FieldCodec::writeClusterId).optional(it.known(),
                     (to, known) -> to.i64(known.revision()).i64(known.hash()).i64(known.newestKey())),
                     in -> new Frame.Resume(FieldCodec.readClusterId(in),
-                            in.optional(its -> new Known(its.natural(), its.i64(), its.natural()))))
+                            in.optional(its -> new ResumePoint(its.natural(), its.i64(), its.natural()))))
             .add(3, Frame.Report.class, (out, it) -> out.i64(it.below().followers()).i64(it.below().lowestRevision()),
-                    in -> new Frame.Report(new Below(in.natural(), in.natural())))
+                    in -> new Frame.Report(new SubtreeSummary(in.natural(), in.natural())))
             .add(4, Frame.Ask.class,
                     (out, it) -> out.i64(it.id()).i64(it.timeoutMillis()).field(it.question(), QUESTIONS::write),
                     (in, version) -> new Frame.Ask(in.i64(), timeout(in), QUESTIONS.read(in, version)))

@@ -63,7 +63,7 @@ final class Requests {
      * The questions that have an answer now. The application of this node gets it when {@code standing} shows what it is about;
      * a follower waits itself.
      */
-    List<FollowEffects.Answered> answers(long now, @Nullable Standing standing) {
+    List<FollowEffects.Answered> answers(long now, @Nullable FeedStatus standing) {
         open.values().removeIf(its -> {
             Reply reply = its.reply;
             if (reply != null && (its.ticket.link() != Ticket.OWN || isShown(reply, standing))) {
@@ -80,7 +80,7 @@ final class Requests {
         return all;
     }
 
-    private static boolean isShown(Reply reply, @Nullable Standing standing) {
+    private static boolean isShown(Reply reply, @Nullable FeedStatus standing) {
         Place place = reply instanceof Reply.Written written ? written.place()
                 : reply instanceof Reply.ReadAt read ? read.place() : null;
         return place == null || (standing != null && standing.has(place));

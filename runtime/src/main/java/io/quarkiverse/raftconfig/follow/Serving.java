@@ -25,7 +25,7 @@ public final class Serving {
     private static final int REFERRED_MAX = 32;
 
     private final SortedMap<Long, Feed> feeds = new TreeMap<>();
-    private @Nullable Standing standing;
+    private @Nullable FeedStatus standing;
     private int followersMax;
     private List<String> others = List.of();
     /** Null if it must be computed again. */
@@ -41,11 +41,11 @@ public final class Serving {
      * Shows {@code now} to the followers. A member calls this when its state has changed, and every
      * {@link Timing#ALIVE_MILLIS}.
      */
-    public void publish(Standing now) {
+    public void publish(FeedStatus now) {
         standing = now;
     }
 
-    public @Nullable Standing standing() {
+    public @Nullable FeedStatus standing() {
         return standing;
     }
 
@@ -161,8 +161,8 @@ public final class Serving {
     }
 
     /** How many followers there are below this node, at any distance. */
-    public Below below() {
-        return feeds.values().stream().map(Feed::below).reduce(Below.NONE, Below::and);
+    public SubtreeSummary below() {
+        return feeds.values().stream().map(Feed::below).reduce(SubtreeSummary.NONE, SubtreeSummary::and);
     }
 
     /** The followers below this node, at any distance, that use older values until they restart. */
@@ -209,14 +209,14 @@ public final class Serving {
     }
 
     /** The followers by connection, for {@link #awaited}. */
-    public SortedMap<Long, Below> belowByLink() {
-        SortedMap<Long, Below> below = new TreeMap<>();
+    public SortedMap<Long, SubtreeSummary> belowByLink() {
+        SortedMap<Long, SubtreeSummary> below = new TreeMap<>();
         feeds.forEach((link, feed) -> below.put(link, feed.below()));
         return below;
     }
 
     /** Who has {@code revision} by now, of those that were connected at the time of a {@link Question.Await}. */
-    public Reply.Awaited awaited(long revision, SortedMap<Long, Below> then) {
+    public Reply.Awaited awaited(long revision, SortedMap<Long, SubtreeSummary> then) {
         return then.entrySet().stream().map(link -> {
             long its = link.getValue().followers();
             Feed feed = feeds.get(link.getKey());

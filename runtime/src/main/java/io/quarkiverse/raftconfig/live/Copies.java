@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.schema.Copy;
 import io.quarkiverse.raftconfig.schema.Keepers;
 import io.quarkiverse.raftconfig.source.Inputs;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.InjectableBean;
@@ -203,7 +203,7 @@ final class Copies {
     /** @param isEarly whether the call went to an earlier instance, which had the values of the start */
     private void add(Call call, Creation used, boolean isEarly, RunningConfig running) {
         List<Inputs> inputs = madeFrom(used).flatMap(it -> Stream.ofNullable(it.inputs)).toList();
-        ImaginedState seen = isEarly || used.inputs == null ? running.held().atStart() : used.inputs.state();
+        HypotheticalState seen = isEarly || used.inputs == null ? running.held().atStart() : used.inputs.state();
         String place = Creation.isMapping(call.bean) ? call.place
                 : call.place + ", which has called " + Creation.describe(call.bean);
         Keepers keepers = running.keepers();
@@ -217,7 +217,7 @@ final class Copies {
                 .filter(it -> it.isMadeLive && !Creation.isRestClient(it.bean)).flatMap(Copies::madeFrom));
     }
 
-    private Copy copy(String place, Predicate<String> names, ImaginedState seen, RunningConfig running) {
+    private Copy copy(String place, Predicate<String> names, HypotheticalState seen, RunningConfig running) {
         SeenState now = running.state().get();
         // Other beans must not keep a tried value.
         return new Copy(place, names, seen, now.hasTrial() ? now.committed().after(List.of()) : seen, isOfStart());

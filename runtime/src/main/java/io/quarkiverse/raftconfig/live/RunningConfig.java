@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.source.Inputs;
 import io.quarkiverse.raftconfig.source.LiveValues;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.SeenReads;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.smallrye.config.SmallRyeConfig;
 
@@ -39,7 +39,7 @@ public record RunningConfig(RaftConfigSource source, Supplier<SeenState> state, 
     @Nullable
     SmallRyeConfig heldConfig(Member into, @Nullable Creation creation) {
         if (held.lastsIn(into, creation != null)) {
-            return held.in(state.get()) instanceof ImaginedState kept ? values.configWith(held.namesIn(kept), kept) : null;
+            return held.in(state.get()) instanceof HypotheticalState kept ? values.configWith(held.namesIn(kept), kept) : null;
         }
         Set<String> names = creation == null ? null : heldNames(creation);
         return names == null ? null : values.configWith(names, null);
@@ -47,7 +47,7 @@ public record RunningConfig(RaftConfigSource source, Supplier<SeenState> state, 
 
     /** A creation sees the held values, but the names of the newest state. Null if these are right for it. */
     private @Nullable Set<String> heldNames(Creation creation) {
-        return creation.isMadeLive && creation.inputs != null && held.in(state.get()) instanceof ImaginedState
+        return creation.isMadeLive && creation.inputs != null && held.in(state.get()) instanceof HypotheticalState
                 ? held.namesIn(creation.inputs.state())
                 : null;
     }
@@ -55,7 +55,7 @@ public record RunningConfig(RaftConfigSource source, Supplier<SeenState> state, 
     /** The newest state. The configuration has cached its names, or those of a later one. */
     SeenState newest() {
         SeenState now = state.get();
-        values.takeUpNames(now);
+        values.refreshNames(now);
         return now;
     }
 }

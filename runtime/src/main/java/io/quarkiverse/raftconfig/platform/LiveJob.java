@@ -44,7 +44,7 @@ final class LiveJob {
     private final Scheduled schedule;
     private final Supplier<ScheduledInvoker> newInvoker;
     private final Instant notBefore;
-    private final Rhythm rhythm;
+    private final JobInterval rhythm;
     private boolean hasBegun;
     /** Null while the job is off. */
     private volatile @Nullable Trigger trigger;
@@ -64,7 +64,7 @@ final class LiveJob {
         this.newInvoker = newInvoker;
         this.notBefore = thisSecond().plusMillis(schedule.delay() > 0 ? schedule.delayUnit().toMillis(schedule.delay())
                 : schedule.delayed().isEmpty() ? 0 : SchedulerUtils.parseDelayedAsMillis(schedule));
-        this.rhythm = new Rhythm(notBefore);
+        this.rhythm = new JobInterval(notBefore);
         Trigger declared = scheduler.api().getScheduledJob(identity);
         if (declared != null && method.equals(declared.getMethodDescription())) {
             this.trigger = declared;

@@ -15,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.follow.Standing;
+import io.quarkiverse.raftconfig.follow.FeedStatus;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.node.Cleanups;
@@ -72,7 +72,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
         return new RunningNode(settings, () -> release(self, directory), loop, threads, node, encryption, times, null);
     }
 
-    private @Nullable Standing kept(FollowedState directory) {
+    private @Nullable FeedStatus kept(FollowedState directory) {
         try {
             FollowedState.Kept kept = directory.read();
             if (kept == null) {
@@ -81,7 +81,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
             StepReader step = new StepReader();
             step.add(kept.state().toArray());
             long ageMillis = Math.max(0, loop.wallClockMillis() - kept.confirmedAtMillis());
-            return new Standing(kept.cluster(), step.apply(null), loop.nowMillis() - ageMillis, List.of(),
+            return new FeedStatus(kept.cluster(), step.apply(null), loop.nowMillis() - ageMillis, List.of(),
                     kept.formerClusters());
         } catch (IOException | MalformedStateException e) {
             RaftConfigLog.LOG.followedStateUnreadable(self.value(), String.valueOf(settings.dataDir()),

@@ -22,9 +22,9 @@ import io.quarkiverse.raftconfig.settings.Settings;
 import io.quarkiverse.raftconfig.wire.TcpFeedTransport;
 import io.quarkiverse.raftconfig.wire.VertxLoop;
 import io.quarkiverse.raftconfig.wire.tls.PeerCredentials;
+import io.quarkiverse.raftconfig.write.ApplicationChecks;
 import io.quarkiverse.raftconfig.write.CheckedFollowersWrites;
-import io.quarkiverse.raftconfig.write.ValueRules;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 import io.quarkiverse.raftconfig.write.Writer;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
@@ -54,7 +54,7 @@ record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Writer> wr
             CallingThread thread = new QuarkusCallingThread(FollowersPort.class.getClassLoader(), self.value(),
                     new WorkTimes());
             AtomicReference<Writer> writer = new AtomicReference<>(new Writer(new NodeCalls(node, thread),
-                    new WriteRules(settings.writeLimits(), ValueRules.NONE, encryption)));
+                    new WriteValidator(settings.writeLimits(), ApplicationChecks.NONE, encryption)));
             MemberFeed feed = new MemberFeed(node, loop, transport,
                     new CheckedFollowersWrites(followers.write().orElse(List.of()), writer::get, node::state), followers.max());
             feed.open().toCompletableFuture().join();

@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.schema.Usages;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkiverse.raftconfig.state.ClearState;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.usage.Description;
 import io.quarkiverse.raftconfig.usage.FailedPlace;
@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.write.StartAfterWrite;
  * @param profiles that are active; the first one wins
  * @param hasName whether {@code quarkus.raft-config.application} is set
  */
-record InquiryChecks(Inquiry inquiry, ApplicationChecks checks, Usages usages, List<String> profiles, boolean hasName) {
+record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, List<String> profiles, boolean hasName) {
 
     private static final String PROTECTED = "is protected there. A setting of Quarkus must be in its schema, which needs "
             + "quarkus.raft-config.live. Neither names.protected nor a security setting may have the name";
@@ -41,7 +41,7 @@ record InquiryChecks(Inquiry inquiry, ApplicationChecks checks, Usages usages, L
         List<Violation> problems = new ArrayList<>();
         for (List<Change> branch : List.of(inquiry.changes(), inquiry.otherwise())) {
             List<Change> changes = visible(branch);
-            ImaginedState after = state.after(changes);
+            HypotheticalState after = state.after(changes);
             for (Change change : changes) {
                 String name = change.name();
                 if (change.value() != null && !isOverridden(name, after, state)) {
@@ -56,7 +56,7 @@ record InquiryChecks(Inquiry inquiry, ApplicationChecks checks, Usages usages, L
     }
 
     /** Whether the application reads a lasting value of a stronger profile instead. Its removal checks this one. */
-    private boolean isOverridden(String name, ImaginedState after, ClearState before) {
+    private boolean isOverridden(String name, HypotheticalState after, ClearState before) {
         Name parsed = Name.of(name);
         return profiles.stream().takeWhile(profile -> !profile.equals(parsed.profile()))
                 .map(profile -> Name.withProfile(profile, parsed.withoutProfile()))
@@ -110,7 +110,7 @@ record InquiryChecks(Inquiry inquiry, ApplicationChecks checks, Usages usages, L
     SortedMap<String, Finding> findingsAfterWrite() {
         SortedMap<String, Finding> findings = new TreeMap<>();
         for (List<Change> branch : List.of(inquiry.otherwise(), inquiry.changes())) {
-            ImaginedState after = usages.oldValues().after(visible(branch));
+            HypotheticalState after = usages.oldValues().after(visible(branch));
             branch.stream().map(Change::name).filter(this::isActive)
                     .forEach(name -> findings.put(name, finding(name, after, List.of())));
         }
@@ -120,12 +120,12 @@ record InquiryChecks(Inquiry inquiry, ApplicationChecks checks, Usages usages, L
     /** How the application uses each name now. */
     SortedMap<String, Finding> findingsNow(List<StalePlace> stale) {
         SortedMap<String, Finding> findings = new TreeMap<>();
-        ImaginedState stored = usages.oldValues().after(List.of());
+        HypotheticalState stored = usages.oldValues().after(List.of());
         inquiry.names().filter(this::isActive).forEach(name -> findings.put(name, finding(name, stored, stale)));
         return findings;
     }
 
-    private Finding finding(String name, ImaginedState stored, List<StalePlace> stale) {
+    private Finding finding(String name, HypotheticalState stored, List<StalePlace> stale) {
         if (usages.names().isProtected(name)) {
             return new Finding(Usage.UNUSED, false, hasName ? PROTECTED : null, PROTECTED, false, List.of());
         }

@@ -32,7 +32,7 @@ import io.quarkiverse.raftconfig.schema.Usages;
 import io.quarkiverse.raftconfig.settings.Settings;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.Shadows;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 import io.quarkus.runtime.StartupEvent;
 
 /**
@@ -64,13 +64,13 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    ApplicationChecks checks(Validator validator) {
+    LocalChecks checks(Validator validator) {
         return application().checks(validator);
     }
 
     @Produces
     @Singleton
-    DeclaredValues declaredValues(ApplicationChecks checks) {
+    DeclaredValues declaredValues(LocalChecks checks) {
         return checks.values();
     }
 
@@ -119,10 +119,10 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    ConfigClient client(Node node, ApplicationChecks checks, CallingThread thread) {
+    ConfigClient client(Node node, LocalChecks checks, CallingThread thread) {
         RunningNode running = RaftConfigHolder.running();
         Settings settings = running.settings();
-        WriteRules rules = new WriteRules(settings.writeLimits(), checks, running.encryption());
+        WriteValidator rules = new WriteValidator(settings.writeLimits(), checks, running.encryption());
         ConfigClient client = new ConfigClient(node, rules, thread, settings.mapping().limits().watches(),
                 application().parts());
         running.usedBy(client);

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.ExtensionStart;
 import io.quarkiverse.raftconfig.schema.HeldValues;
-import io.quarkiverse.raftconfig.schema.ImaginedConfig;
+import io.quarkiverse.raftconfig.schema.HypotheticalConfig;
 import io.quarkiverse.raftconfig.schema.Keepers;
 import io.quarkiverse.raftconfig.schema.NextStart;
 import io.quarkiverse.raftconfig.schema.OldValues;
@@ -49,7 +49,7 @@ import io.smallrye.config.SmallRyeConfig;
 
 /** The application can be asked about values: by writes on this node, by the HTTP API, and by other nodes. */
 record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldValues held, OldValues oldValues, Shadows shadows,
-        ImaginedConfig imagined) implements StartPhase {
+        HypotheticalConfig imagined) implements StartPhase {
 
     static Running of(Configured configured) {
         Booting booting = configured.booting();
@@ -62,7 +62,8 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
                 new Keepers.Start(booting.attempt().first().imagined(), booting.earlyClasses(),
                         config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames()));
         PropertyUses uses = new PropertyUses(schema, seen, readers, names, configured.profiles(), configured.parts(), keepers);
-        ImaginedConfig imagined = new ImaginedConfig(schema, config, booting.source(), booting.reads(), booting.recipe(),
+        HypotheticalConfig imagined = new HypotheticalConfig(schema, config, booting.source(), booting.reads(),
+                booting.recipe(),
                 configured.classes());
         OldValues oldValues = new OldValues(schema, uses, keepers, seen, imagined, booting.values().state());
         Shadows shadows = new Shadows(config, booting.source(),
@@ -91,14 +92,14 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
     }
 
     /** Created on demand, because the application's validator is slow to create. */
-    ApplicationChecks checks(Validator validator) {
+    LocalChecks checks(Validator validator) {
         Schema schema = booting().schema();
         DeclaredValues values = new DeclaredValues(schema, configured.config(), booting().recipe(), validator,
                 configured.classes());
         RaftConfigSettings settings = booting().node().settings().mapping();
         // With these settings the store is known to be shared, also while the other application is down.
         boolean isShared = hasName() || settings.followers().settings();
-        return new ApplicationChecks(schema, uses, values,
+        return new LocalChecks(schema, uses, values,
                 new NextStart(schema, uses, imagined, values, new MappingValidator(() -> validator)),
                 profile -> isShared || booting().node().node().isProfileOfAnother(profile), settings.followers().settings());
     }
@@ -128,7 +129,7 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
     }
 
     private InquiryChecks checksOf(Inquiry inquiry) {
-        return new InquiryChecks(inquiry, Arc.container().instance(ApplicationChecks.class).get(), usages(),
+        return new InquiryChecks(inquiry, Arc.container().instance(LocalChecks.class).get(), usages(),
                 configured.profiles(),
                 hasName());
     }
@@ -149,9 +150,10 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
         InquiryAnswers answers = new InquiryAnswers(node.node(), node.encryption(), parts(), this::checksOf, workers,
                 node::later);
         node.onNotifier(() -> {
-            node.node().runs(new ApplicationHere(build, uses, answers,
+            node.node().runs(new LocalApplication(build, uses, answers,
                     () -> CompletableFuture.completedFuture(this).thenApplyAsync(Running::condition, workers),
-                    booting.view(), parts(), booting.values().areAll() ? new SelfJudgement(configured.liveValues()) : null));
+                    booting.view(), parts(),
+                    booting.values().areAll() ? new TrialHealthMonitor(configured.liveValues()) : null));
             Loop.unlessStopped(() -> TypedSecrets.watch(node, booting.schema()));
         });
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.follow.Standing;
+import io.quarkiverse.raftconfig.follow.FeedStatus;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.ports.Loop;
@@ -22,7 +22,7 @@ final class StateKeeper implements FollowerNode.Keeper {
     private final Executor files;
     private final FollowedState directory;
     /** To be written; null if nothing has changed since the last write. */
-    private @Nullable Standing latest;
+    private @Nullable FeedStatus latest;
 
     StateKeeper(String nodeId, Loop loop, Executor files, FollowedState directory) {
         this.nodeId = nodeId;
@@ -32,7 +32,7 @@ final class StateKeeper implements FollowerNode.Keeper {
     }
 
     @Override
-    public void changed(Standing now) {
+    public void changed(FeedStatus now) {
         boolean isScheduled = latest != null;
         latest = now;
         if (!isScheduled) {
@@ -41,13 +41,13 @@ final class StateKeeper implements FollowerNode.Keeper {
     }
 
     @Override
-    public void stop(Standing last) {
+    public void stop(FeedStatus last) {
         latest = last;
         write();
     }
 
     private void write() {
-        Standing its = latest;
+        FeedStatus its = latest;
         latest = null;
         if (its != null) {
             long confirmedAtMillis = loop.wallClockMillis() - (loop.nowMillis() - its.confirmedAtMillis());
@@ -55,7 +55,7 @@ final class StateKeeper implements FollowerNode.Keeper {
         }
     }
 
-    private void write(Standing its, long confirmedAtMillis) {
+    private void write(FeedStatus its, long confirmedAtMillis) {
         try {
             StepWriter step = new StepWriter();
             step.begin(its.state());

@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.schema;
 
 import java.util.function.Predicate;
 
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 
 /**
  * Code whose results last has seen values that follow changes, so it may keep them: for instance a producer that has called a
@@ -14,5 +14,5 @@ import io.quarkiverse.raftconfig.state.ImaginedState;
  * @param stored the same, or the stored state of that time if it has seen values of a trial
  * @param isOfStart whether the start has made it. Other instances may not have a later one
  */
-public record Copy(String place, Predicate<String> names, ImaginedState seen, ImaginedState stored, boolean isOfStart) {
+public record Copy(String place, Predicate<String> names, HypotheticalState seen, HypotheticalState stored, boolean isOfStart) {
 }

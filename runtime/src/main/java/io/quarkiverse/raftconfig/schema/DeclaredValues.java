@@ -17,7 +17,7 @@ import io.smallrye.config.SmallRyeConfig;
 
 /**
  * Checks before a write whether the application could use a value: it must be valid at each place that declares its name.
- * {@code write.WriteRules} rejects the write if not. Messages never contain the value. Thread-safe.
+ * {@code write.WriteValidator} rejects the write if not. Messages never contain the value. Thread-safe.
  */
 public final class DeclaredValues {
     private static final String VALIDATE_UNKNOWN = SmallRyeConfig.SMALLRYE_CONFIG_MAPPING_VALIDATE_UNKNOWN;
@@ -25,7 +25,7 @@ public final class DeclaredValues {
     private final Schema schema;
     private final Conversion conversion;
     private final Constraints constraints;
-    private final Allowed allowed;
+    private final AllowedValues allowed;
     private final ConfigRecipe recipe;
     private final boolean validatesUnknown;
     private final Map<Declaration, Optional<Converter<?>>> converters = new ConcurrentHashMap<>();
@@ -41,7 +41,7 @@ public final class DeclaredValues {
         this.schema = schema;
         this.conversion = new Conversion(config, application);
         this.constraints = new Constraints(validator, application);
-        this.allowed = new Allowed(application);
+        this.allowed = new AllowedValues(application);
         this.recipe = recipe;
         this.validatesUnknown = validatesUnknown(config);
     }

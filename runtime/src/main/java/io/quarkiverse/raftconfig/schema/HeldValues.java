@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.state.ApplicationState;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.SeenState;
 
 /**
@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.state.SeenState;
 public final class HeldValues {
     private final PropertyUses uses;
     private final Keepers keepers;
-    private final ImaginedConfig config;
+    private final HypotheticalConfig config;
     /** The members, as {@code class#member}, into which values are injected that last until a restart. */
     private final Set<String> lasting;
     /** Those of {@code @Dependent} classes that may belong to a bean that stays, or to one that follows. */
@@ -33,7 +33,7 @@ public final class HeldValues {
     private record View(SeenState newest, int copies, ApplicationState held) {
     }
 
-    public HeldValues(Schema schema, PropertyUses uses, Keepers keepers, ImaginedConfig config) {
+    public HeldValues(Schema schema, PropertyUses uses, Keepers keepers, HypotheticalConfig config) {
         this.uses = uses;
         this.keepers = keepers;
         this.config = config;
@@ -47,7 +47,7 @@ public final class HeldValues {
     }
 
     /** The state that the application has read first. */
-    public ImaginedState atStart() {
+    public HypotheticalState atStart() {
         return keepers.start().state();
     }
 
@@ -66,17 +66,17 @@ public final class HeldValues {
     }
 
     private ApplicationState withHeldNames(SeenState newest) {
-        ImaginedState now = newest.imagined();
+        HypotheticalState now = newest.imagined();
         Set<String> changed = now.differences(Stream.concat(Stream.of(atStart()), keepers.copies().map(Copy::stored)));
         if (!changed.isEmpty()) {
             uses.readers();
         }
-        ImaginedState held = null;
+        HypotheticalState held = null;
         for (String name : changed) {
             // The first keeper decides. One that has asked for the value later may have seen a newer one.
-            Optional<ImaginedState> kept = keepers.of(Name.of(name).withoutProfile()).stream().map(Keepers.Keeper::copy)
+            Optional<HypotheticalState> kept = keepers.of(Name.of(name).withoutProfile()).stream().map(Keepers.Keeper::copy)
                     .map(copy -> copy == null ? atStart() : copy.stored())
-                    .min(Comparator.comparingLong(ImaginedState::revision));
+                    .min(Comparator.comparingLong(HypotheticalState::revision));
             if (kept.isPresent()) {
                 held = (held == null ? now : held).with(name, kept.get());
             }
@@ -96,7 +96,7 @@ public final class HeldValues {
     }
 
     /** The names that the configuration would list in {@code held}. It has cached those of the newest state. */
-    public Set<String> namesIn(ImaginedState held) {
+    public Set<String> namesIn(HypotheticalState held) {
         return config.showing(held, () -> config.listed(""));
     }
 }

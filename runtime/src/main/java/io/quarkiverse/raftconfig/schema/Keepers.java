@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.name.LogLevel;
 import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.source.LiveParts;
 import io.quarkiverse.raftconfig.source.SeenReads;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.usage.Effect;
 
 /**
@@ -37,7 +37,7 @@ public final class Keepers {
      * @param earlyClasses the classes of the beans that were created before the node started
      * @param holdsNames whether a name follows only if it has no keeper: {@code live=safe}
      */
-    public record Start(ImaginedState state, Set<String> earlyClasses, boolean holdsNames) {
+    public record Start(HypotheticalState state, Set<String> earlyClasses, boolean holdsNames) {
     }
 
     /**

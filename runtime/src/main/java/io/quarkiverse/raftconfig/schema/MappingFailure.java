@@ -24,7 +24,7 @@ import io.smallrye.config.SmallRyeConfig;
  * @param listed the names that the configuration had
  * @param read the names that the mappings have looked up
  */
-record MappingFailure(MappingGroup group, Causes causes, Schema schema, ImaginedConfig config, Set<String> listed,
+record MappingFailure(MappingGroup group, AffectedNames causes, Schema schema, HypotheticalConfig config, Set<String> listed,
         Set<String> read) {
 
     private static final String TOGETHER = ". Write or remove all parts that belong together in one request: PATCH /properties, a "
@@ -61,7 +61,7 @@ record MappingFailure(MappingGroup group, Causes causes, Schema schema, Imagined
 
     private List<Violation> missing() {
         return read.stream().filter(this::isRequired).flatMap(name -> missingFor(name).stream()
-                .map(it -> Need.missing(it, group.owner(name), TOGETHER))).toList();
+                .map(it -> StartupCheck.missing(it, group.owner(name), TOGETHER))).toList();
     }
 
     private boolean isRequired(String name) {

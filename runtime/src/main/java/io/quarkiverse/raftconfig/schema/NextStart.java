@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.name.LogLevel;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.state.ClearState;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigValidator;
@@ -32,7 +32,7 @@ public final class NextStart {
     private final Set<Violation> logged = ConcurrentHashMap.newKeySet();
     private final Schema schema;
     private final PropertyUses uses;
-    private final ImaginedConfig config;
+    private final HypotheticalConfig config;
     private final DeclaredValues values;
     private final ConfigValidator validator;
     private final Map<String, List<MappingGroup>> groupsByPrefix;
@@ -41,7 +41,7 @@ public final class NextStart {
     private final DeclaredSettings settings;
 
     /** @param validator checks the constraints of mappings */
-    public NextStart(Schema schema, PropertyUses uses, ImaginedConfig config, DeclaredValues values,
+    public NextStart(Schema schema, PropertyUses uses, HypotheticalConfig config, DeclaredValues values,
             ConfigValidator validator) {
         this.schema = schema;
         this.uses = uses;
@@ -68,12 +68,13 @@ public final class NextStart {
         if (readers == null || config.mayReplaceList(change)) {
             return true;
         }
-        List<Need> needs = needs(alone, readers);
+        List<StartupCheck> needs = needs(alone, readers);
         if (needs.isEmpty() || change.value() == null
-                || needs.stream().anyMatch(it -> it.combinesValues() || it instanceof PlatformNeed || it instanceof StepNeed)) {
+                || needs.stream().anyMatch(
+                        it -> it.combinesValues() || it instanceof PlatformCheck || it instanceof RecordedStepCheck)) {
             return !needs.isEmpty();
         }
-        ImaginedState state = ClearState.EMPTY.after(alone);
+        HypotheticalState state = ClearState.EMPTY.after(alone);
         return needs.stream().anyMatch(it -> !it.problems(state, true).isEmpty());
     }
 
@@ -81,13 +82,13 @@ public final class NextStart {
      * What would keep the application from starting after {@code changes}; empty if it could start, or can't start without
      * them either. May block, because validators may.
      */
-    public List<Violation> problems(List<Change> changes, ImaginedState before) {
-        ImaginedState after = before.after(changes);
+    public List<Violation> problems(List<Change> changes, HypotheticalState before) {
+        HypotheticalState after = before.after(changes);
         return needs(config.withReplacedLists(changes, before, after), uses.readers()).stream()
                 .flatMap(need -> newProblems(need, before, after).stream()).distinct().toList();
     }
 
-    private List<Violation> newProblems(Need need, ImaginedState before, ImaginedState after) {
+    private List<Violation> newProblems(StartupCheck need, HypotheticalState before, HypotheticalState after) {
         List<Violation> found = need.problems(after, true);
         if (found.isEmpty() || !isMet(need, before)) {
             return List.of();
@@ -96,33 +97,34 @@ public final class NextStart {
     }
 
     /** If it is not, the stored values are wrong already, or the check can't run here. A write may be a step of the repair. */
-    private boolean isMet(Need need, ImaginedState before) {
+    private boolean isMet(StartupCheck need, HypotheticalState before) {
         List<Violation> problems = need.problems(before, false);
         problems.stream().findFirst().filter(it -> logged.size() < LOGGED_MAX && logged.add(it))
                 .ifPresent(it -> RaftConfigLog.LOG.failsAlready(it.name(), it.message()));
         return problems.isEmpty();
     }
 
-    private List<Need> needs(List<Change> changes, Readers readers) {
+    private List<StartupCheck> needs(List<Change> changes, Readers readers) {
         // Log levels have a check of their own, which is much quicker than the mapping of all log settings.
-        Causes causes = new Causes(changes.stream().filter(it -> LogLevel.category(it.name()) == null).toList(), readers);
+        AffectedNames causes = new AffectedNames(changes.stream().filter(it -> LogLevel.category(it.name()) == null).toList(),
+                readers);
         Set<String> around = new TreeSet<>();
         causes.names().forEach(name -> {
             around.add("");
             around.addAll(Name.of(name).beginnings());
         });
-        List<Need> needs = new ArrayList<>();
+        List<StartupCheck> needs = new ArrayList<>();
         Stream.concat(causes.indirect().stream(), causes.revealed().stream()).map(Schema::withoutWildcards).distinct()
                 .filter(it -> !schema.declarationsOf(it).isEmpty())
-                .forEach(it -> needs.add(new ReaderNeed(it, causes, readers.inputs(it), schema, values, config)));
-        among(groupsByPrefix, around).forEach(it -> needs.add(new MappingNeed(it, causes, schema, config, validator)));
+                .forEach(it -> needs.add(new ReaderCheck(it, causes, readers.inputs(it), schema, values, config)));
+        among(groupsByPrefix, around).forEach(it -> needs.add(new MappingCheck(it, causes, schema, config, validator)));
         among(pointsByName, around).stream().filter(causes::concern)
-                .forEach(it -> needs.add(new InjectionNeed(it, causes, config)));
-        among(platformByPrefix, around).forEach(it -> needs.add(new PlatformNeed(it, causes, readers, config)));
+                .forEach(it -> needs.add(new InjectionCheck(it, causes, config)));
+        among(platformByPrefix, around).forEach(it -> needs.add(new PlatformCheck(it, causes, readers, config)));
         causes.names().stream().filter(causes::isWritten).flatMap(it -> readers.stepsReading(it).stream()).distinct()
-                .forEach(it -> needs.add(new StepNeed(it, causes, config)));
+                .forEach(it -> needs.add(new RecordedStepCheck(it, causes, config)));
         changes.stream().filter(it -> it.value() != null).map(Change::name).forEach(name -> settings.settingsOf(name).stream()
-                .filter(it -> it.names().contains(name)).forEach(it -> needs.add(new OneNameNeed(name, it.names()))));
+                .filter(it -> it.names().contains(name)).forEach(it -> needs.add(new OneNameCheck(name, it.names()))));
         return needs;
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.source.SeenReads;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.smallrye.config.ConfigValue;
@@ -37,18 +37,18 @@ public final class OldValues {
     private final PropertyUses uses;
     private final Keepers keepers;
     private final SeenReads seen;
-    private final ImaginedConfig config;
-    private final ImaginedState atStart;
+    private final HypotheticalConfig config;
+    private final HypotheticalState atStart;
     private final Supplier<SeenState> state;
 
     /** By class, the beans that have not been created yet. */
     private final Map<String, List<BooleanSupplier>> missing = new HashMap<>();
     /** By class, the states in which its beans were created. */
-    private final Map<String, List<ImaginedState>> created = new ConcurrentHashMap<>();
+    private final Map<String, List<HypotheticalState>> created = new ConcurrentHashMap<>();
     private @Nullable SeenState last;
 
     /** @param state that the application sees now */
-    public OldValues(Schema schema, PropertyUses uses, Keepers keepers, SeenReads seen, ImaginedConfig config,
+    public OldValues(Schema schema, PropertyUses uses, Keepers keepers, SeenReads seen, HypotheticalConfig config,
             Supplier<SeenState> state) {
         this.schema = schema;
         this.uses = uses;
@@ -100,8 +100,8 @@ public final class OldValues {
         }
     }
 
-    private void noteCreated(Supplier<ImaginedState> state) {
-        ImaginedState then = null;
+    private void noteCreated(Supplier<HypotheticalState> state) {
+        HypotheticalState then = null;
         for (Map.Entry<String, List<BooleanSupplier>> type : missing.entrySet()) {
             if (type.getValue().removeIf(BooleanSupplier::getAsBoolean)) {
                 then = then == null ? state.get() : then;
@@ -117,7 +117,7 @@ public final class OldValues {
      * @param names those that are wanted, without profiles
      */
     public SortedMap<String, SortedSet<String>> find(Predicate<String> names) {
-        ImaginedState now = after(List.of());
+        HypotheticalState now = after(List.of());
         SortedMap<String, SortedSet<String>> found = new TreeMap<>();
         for (String name : changed(now)) {
             SortedSet<String> places = names.test(name) ? places(name, () -> now) : Collections.emptySortedSet();
@@ -129,7 +129,7 @@ public final class OldValues {
     }
 
     /** The stored properties that the application would see after {@code changes}. */
-    public ImaginedState after(List<Change> changes) {
+    public HypotheticalState after(List<Change> changes) {
         return state.get().committed().after(changes);
     }
 
@@ -138,7 +138,7 @@ public final class OldValues {
      *
      * @param name without a profile
      */
-    public SortedSet<String> places(String name, Supplier<ImaginedState> stored) {
+    public SortedSet<String> places(String name, Supplier<HypotheticalState> stored) {
         uses.readers();
         noteCreatedSinceLastChange();
         return keepers.of(name).stream().filter(it -> hasOtherValue(it, name, stored.get())).map(Keepers.Keeper::place)
@@ -146,8 +146,8 @@ public final class OldValues {
     }
 
     /** The names of which a place may have another value than that in {@code now}. */
-    private Set<String> changed(ImaginedState now) {
-        Stream<ImaginedState> kept = Stream
+    private Set<String> changed(HypotheticalState now) {
+        Stream<HypotheticalState> kept = Stream
                 .of(Stream.of(atStart), created.values().stream().flatMap(List::stream), keepers.copies().map(Copy::seen))
                 .flatMap(it -> it);
         // Code may have read a value that was written since, and has gone again.
@@ -155,7 +155,7 @@ public final class OldValues {
                 seen.readFromStoreSinceStart()).collect(Collectors.toSet());
     }
 
-    private boolean hasOtherValue(Keepers.Keeper keeper, String name, ImaginedState now) {
+    private boolean hasOtherValue(Keepers.Keeper keeper, String name, HypotheticalState now) {
         String compared = NamePattern.isWild(keeper.reader()) ? name : keeper.reader();
         Copy copy = keeper.copy();
         Declaration place = keeper.declaration();
@@ -170,8 +170,9 @@ public final class OldValues {
         return statesOf(place).stream().anyMatch(then -> differs(compared, then, hasLastRead, now));
     }
 
-    private List<ImaginedState> statesOf(Declaration place) {
-        List<ImaginedState> ofBeans = place.mapped() || place.member().endsWith("()") ? null : created.get(place.declaredIn());
+    private List<HypotheticalState> statesOf(Declaration place) {
+        List<HypotheticalState> ofBeans = place.mapped() || place.member().endsWith("()") ? null
+                : created.get(place.declaredIn());
         return ofBeans == null ? List.of(atStart) : ofBeans;
     }
 
@@ -181,7 +182,7 @@ public final class OldValues {
      * @param hasLastRead whether the place has the value that was read last. That is more exact: the state may have changed
      *        while the application started
      */
-    private boolean differs(String name, ImaginedState then, boolean hasLastRead, ImaginedState now) {
+    private boolean differs(String name, HypotheticalState then, boolean hasLastRead, HypotheticalState now) {
         ConfigValue value = config.showing(now, () -> config.value(name));
         if (hasLastRead && seen.names().contains(name)) {
             return seen.lastReadDiffers(name, value);

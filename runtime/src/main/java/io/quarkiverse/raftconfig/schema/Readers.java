@@ -89,7 +89,7 @@ public final class Readers {
 
     /** Whether {@link #refresh} has nothing to do. */
     boolean areCurrent() {
-        return hasExtensions && !seen.haveNews() && !isRefreshing;
+        return hasExtensions && !seen.hasPending() && !isRefreshing;
     }
 
     private void record(BiConsumer<String, Set<String>> found) {
@@ -102,7 +102,7 @@ public final class Readers {
             hasExtensions = true;
             record(all);
         }
-        for (String name = seen.nextNews(); name != null; name = seen.nextNews()) {
+        for (String name = seen.pollPending(); name != null; name = seen.pollPending()) {
             References.Inputs its = add(name);
             if (!its.all().isEmpty()) {
                 found.accept(name, its.all());

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.source.Shadows;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.usage.Description;
 import io.quarkiverse.raftconfig.usage.Effect;
 import io.quarkiverse.raftconfig.usage.Usage;
@@ -24,7 +24,7 @@ public record Usages(Schema schema, PropertyUses uses, OldValues oldValues, Shad
      * @param stored the properties after the write
      * @param winner what the application gets for the name then; null after a removal, or if that is not known
      */
-    public Usage of(String name, Supplier<ImaginedState> stored, Shadows.@Nullable Winner winner) {
+    public Usage of(String name, Supplier<HypotheticalState> stored, Shadows.@Nullable Winner winner) {
         List<String> keptBy = uses.isOfInactiveProfile(name) ? List.of()
                 : List.copyOf(oldValues.places(Name.of(name).withoutProfile(), stored));
         return of(name, keptBy, winner == null || winner.source() == null || winner.is(name) ? null

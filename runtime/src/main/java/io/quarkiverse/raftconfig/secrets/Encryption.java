@@ -20,9 +20,9 @@ import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.state.ClearState;
 import io.quarkiverse.raftconfig.state.ClearStates;
-import io.quarkiverse.raftconfig.state.Due;
 import io.quarkiverse.raftconfig.state.EncryptedValue;
 import io.quarkiverse.raftconfig.state.InternalNames;
+import io.quarkiverse.raftconfig.state.NextPlanStep;
 import io.quarkiverse.raftconfig.state.Plans;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.Transaction;
@@ -248,7 +248,7 @@ public final class Encryption {
 
     /** What this node would have to decrypt to make the plans of {@code state}, and can't. */
     public List<Property> unreadableForPlans(PublishedState state) {
-        return Due.needs(state).filter(it -> clear(it) == null).toList();
+        return NextPlanStep.needs(state).filter(it -> clear(it) == null).toList();
     }
 
     /** @param unreadable one of {@link #unreadableForPlans} */

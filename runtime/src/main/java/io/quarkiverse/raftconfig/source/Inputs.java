@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.state.ApplicationState;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.SeenState;
 
 /**
@@ -31,7 +31,7 @@ public final class Inputs {
     private final Map<String, Optional<String>> values = new ConcurrentHashMap<>();
     /** By the name of a list, a map or a mapping, the stored names below it. */
     private final Map<String, Set<String>> elements = new ConcurrentHashMap<>();
-    private volatile @Nullable ImaginedState recorded;
+    private volatile @Nullable HypotheticalState recorded;
 
     /** @param view returns the values that the work gets while the application sees a state */
     public Inputs(RaftConfigSource source, Function<SeenState, ApplicationState> view) {
@@ -42,12 +42,12 @@ public final class Inputs {
     /** Calls {@code work} on this thread while the configuration shows {@code state}. Also records if it fails. */
     public <T> T record(SeenState state, Supplier<T> work) {
         ApplicationState shown = view.apply(state);
-        recorded = shown instanceof ImaginedState imagined ? imagined : state.imagined();
+        recorded = shown instanceof HypotheticalState imagined ? imagined : state.imagined();
         return source.recording(new Reading(shown, null, this), work);
     }
 
     /** The values that the work has got. Only available after {@link #record}. */
-    public ImaginedState state() {
+    public HypotheticalState state() {
         return Objects.requireNonNull(recorded);
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.ConfigValue;
@@ -91,7 +91,7 @@ public final class LiveValues implements LivePart {
     /** Also refreshes the cached names. Without that, maps and lists would not get new elements. */
     @Override
     public CompletableFuture<Void> follow(SeenState state) {
-        takeUpNames(state);
+        refreshNames(state);
         values.values().forEach(it -> it.follow(state));
         return CompletableFuture.completedFuture(null);
     }
@@ -113,14 +113,14 @@ public final class LiveValues implements LivePart {
     }
 
     /** Refreshes the names that the configuration has cached with those of {@code state}. Ignores an older state. */
-    public synchronized void takeUpNames(SeenState state) {
-        source.takeUpNames(state, config);
+    public synchronized void refreshNames(SeenState state) {
+        source.refreshNames(state, config);
     }
 
     /** Uses the newest state, even if {@link #follow} was not called for it yet. */
     private synchronized LiveValue<?> value(Key key, String description, Supplier<?> reader) {
         SeenState now = state.get();
-        takeUpNames(now);
+        refreshNames(now);
         Followed<?> value = values.computeIfAbsent(key, it -> new Followed<>(key.name, description, source, reader, now));
         value.follow(now);
         return value;
@@ -142,7 +142,7 @@ public final class LiveValues implements LivePart {
      *
      * @param shown the state of its values; null for the one that the reading thread sees
      */
-    public SmallRyeConfig configWith(Iterable<String> names, @Nullable ImaginedState shown) {
+    public SmallRyeConfig configWith(Iterable<String> names, @Nullable HypotheticalState shown) {
         return builder(names,
                 name -> shown == null ? config.getConfigValue(name) : source.showing(shown, () -> config.getConfigValue(name)))
                 .build();

@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.generation.Generation;
 import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.state.ApplicationState;
 import io.quarkiverse.raftconfig.state.ClearState;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.smallrye.config.SecretKeys;
 import io.smallrye.config.SmallRyeConfig;
@@ -241,7 +241,7 @@ public final class RaftConfigSource implements ConfigSource {
     }
 
     /** Calls {@code reader} on this thread while this source shows {@code state}. */
-    public <T> T showing(ImaginedState state, Supplier<T> reader) {
+    public <T> T showing(HypotheticalState state, Supplier<T> reader) {
         return reading(new Reading(state, name -> true), reader);
     }
 
@@ -329,7 +329,7 @@ public final class RaftConfigSource implements ConfigSource {
     }
 
     /** Makes {@code config} refresh its cached names, if {@code state} may show others. Not thread-safe. */
-    void takeUpNames(SeenState state, SmallRyeConfig config) {
+    void refreshNames(SeenState state, SmallRyeConfig config) {
         if (mayShowOtherNames(state)) {
             Reading reading = new Reading(state);
             read(reading, config::getLatestPropertyNames);

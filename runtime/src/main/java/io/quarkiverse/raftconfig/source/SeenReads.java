@@ -41,7 +41,7 @@ public final class SeenReads {
     private final AtomicInteger characters = new AtomicInteger();
     private volatile boolean overflowed;
     /** Null during the start. */
-    private volatile @Nullable Runnable onNews;
+    private volatile @Nullable Runnable onPending;
 
     private volatile Consumer<String> onRead = name -> {
     };
@@ -84,7 +84,7 @@ public final class SeenReads {
         }
         its.lastHash = hash(value);
         its.lastWasStored = value != null && RaftConfigSource.NAME.equals(value.getConfigSourceName());
-        Runnable listener = onNews;
+        Runnable listener = onPending;
         // A bean that follows changes reads all its names again whenever one of them changes.
         boolean isCounted = !RaftConfigSource.isRecordingInputs();
         if (isCounted) {
@@ -117,17 +117,17 @@ public final class SeenReads {
         onRead = listener;
     }
 
-    /** @param listener called by a reader when {@link #nextNews} has one more name, so it must not block */
+    /** @param listener called by a reader when {@link #pollPending} has one more name, so it must not block */
     public void startHasEnded(Runnable listener) {
-        onNews = listener;
+        onPending = listener;
     }
 
     /** Takes the next name that is new, or has reached {@link #SEVERAL} or {@link #MANY} reads; null if there is none. */
-    public @Nullable String nextNews() {
+    public @Nullable String pollPending() {
         return news.poll();
     }
 
-    public boolean haveNews() {
+    public boolean hasPending() {
         return !news.isEmpty();
     }
 

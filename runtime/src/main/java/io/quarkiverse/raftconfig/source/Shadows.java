@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
 import io.smallrye.config.SecretKeys;
@@ -104,7 +104,7 @@ public final class Shadows {
     }
 
     /** As {@link #winner(Property, String)}, for a property that only {@code state} has. */
-    public Winner winnerIn(ImaginedState state, Property replicated, String plainName) {
+    public Winner winnerIn(HypotheticalState state, Property replicated, String plainName) {
         return source.showing(state, () -> winner(replicated, plainName));
     }
 

@@ -27,8 +27,8 @@ public final class ClearState extends VisibleState {
     }
 
     /** The properties as they would be after {@code changes}. */
-    public ImaginedState after(List<Transaction.Change> changes) {
-        return new ImaginedState(InternalNames.persistent(table().properties()), revision()).after(changes);
+    public HypotheticalState after(List<Transaction.Change> changes) {
+        return new HypotheticalState(InternalNames.persistent(table().properties()), revision()).after(changes);
     }
 
     @Override
@@ -36,14 +36,14 @@ public final class ClearState extends VisibleState {
         return new ClearState(stored.asOf(revision));
     }
 
-    /** As {@link Due#in}, which needs the planned values in clear text. */
-    public @Nullable Due due(Clocks now, Set<String> without) {
-        return Due.in(stored, now, without);
+    /** As {@link NextPlanStep#in}, which needs the planned values in clear text. */
+    public @Nullable NextPlanStep due(Clocks now, Set<String> without) {
+        return NextPlanStep.in(stored, now, without);
     }
 
-    /** As {@link Due#afterStop}. */
-    public @Nullable Due afterStop(Clocks now, long revision) {
-        return Due.afterStop(stored, now, revision);
+    /** As {@link NextPlanStep#afterStop}. */
+    public @Nullable NextPlanStep afterStop(Clocks now, long revision) {
+        return NextPlanStep.afterStop(stored, now, revision);
     }
 
     /** As {@link Plans#planned}, which needs the earlier values in clear text. */

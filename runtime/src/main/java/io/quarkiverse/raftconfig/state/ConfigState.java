@@ -115,7 +115,7 @@ public final class ConfigState {
             return changeOnce(its);
         }
         String key = command.idempotencyKey();
-        return key == null ? change(command) : changeOnce(Remembered.Key.of(command, key), command);
+        return key == null ? change(command) : changeOnce(RememberedResult.Key.of(command, key), command);
     }
 
     private Outcome apply(RestorePart part) {
@@ -232,9 +232,9 @@ public final class ConfigState {
     }
 
     /** A rejected command is remembered, too: its caller may know the result, so a delayed copy must not succeed later. */
-    private Outcome changeOnce(Remembered.Key key, StampedCommand command) {
+    private Outcome changeOnce(RememberedResult.Key key, StampedCommand command) {
         String fingerprint = Fingerprint.of(command);
-        Remembered remembered = keys.find(key, command.stamp().namesCallers());
+        RememberedResult remembered = keys.find(key, command.stamp().namesCallers());
         if (remembered != null) {
             return remembered.answer(command, fingerprint);
         } else if (keys.size() >= command.stamp().keysMax()) {
@@ -243,7 +243,7 @@ public final class ConfigState {
         boolean succeeded = succeeds(command);
         Outcome outcome = change(command, succeeded);
         Memory memory = Memory.of(command, succeeded, outcome);
-        keys = keys.with(new Remembered(key, keys.next(lastApplied), timeMillis, shownMillis, fingerprint, memory));
+        keys = keys.with(new RememberedResult(key, keys.next(lastApplied), timeMillis, shownMillis, fingerprint, memory));
         return outcome;
     }
 

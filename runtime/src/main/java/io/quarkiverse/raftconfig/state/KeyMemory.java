@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /** The stored outcomes by idempotency key, the oldest first. Immutable. */
-record KeyMemory(TreePMap<Long, Remembered> byIndex, TreePMap<Remembered.Key, Remembered> byKey) {
+record KeyMemory(TreePMap<Long, RememberedResult> byIndex, TreePMap<RememberedResult.Key, RememberedResult> byKey) {
     static final KeyMemory EMPTY = new KeyMemory(TreePMap.empty(), TreePMap.empty());
 
     int size() {
@@ -25,9 +25,9 @@ record KeyMemory(TreePMap<Long, Remembered> byIndex, TreePMap<Remembered.Key, Re
      * otherwise a write that is retried during an update would be applied twice. Part of the format.
      */
     @Nullable
-    Remembered find(Remembered.Key key, boolean namesCallers) {
-        Remembered found = byKey.get(key);
-        return found != null || !namesCallers ? found : byKey.get(new Remembered.Key("", key.key()));
+    RememberedResult find(RememberedResult.Key key, boolean namesCallers) {
+        RememberedResult found = byKey.get(key);
+        return found != null || !namesCallers ? found : byKey.get(new RememberedResult.Key("", key.key()));
     }
 
     /**
@@ -38,7 +38,7 @@ record KeyMemory(TreePMap<Long, Remembered> byIndex, TreePMap<Remembered.Key, Re
         return byIndex.isEmpty() ? index : Math.max(index, byIndex.lastKey() + 1);
     }
 
-    KeyMemory with(Remembered remembered) {
+    KeyMemory with(RememberedResult remembered) {
         return new KeyMemory(byIndex.plus(remembered.index, remembered), byKey.plus(remembered.key, remembered));
     }
 
@@ -47,10 +47,10 @@ record KeyMemory(TreePMap<Long, Remembered> byIndex, TreePMap<Remembered.Key, Re
         return withoutOldest(it -> it.hasExpired(nowMillis, ageMillis));
     }
 
-    private KeyMemory withoutOldest(Predicate<Remembered> isForgotten) {
+    private KeyMemory withoutOldest(Predicate<RememberedResult> isForgotten) {
         KeyMemory rest = this;
         while (!rest.byIndex.isEmpty() && isForgotten.test(rest.byIndex.firstEntry().getValue())) {
-            Remembered oldest = rest.byIndex.firstEntry().getValue();
+            RememberedResult oldest = rest.byIndex.firstEntry().getValue();
             rest = new KeyMemory(rest.byIndex.minusFirstEntry(), rest.byKey.minus(oldest.key));
         }
         return rest;
@@ -66,7 +66,7 @@ record KeyMemory(TreePMap<Long, Remembered> byIndex, TreePMap<Remembered.Key, Re
     KeyMemory followedBy(StateReader in) {
         long oldest = in.number();
         KeyMemory all = withoutOldest(it -> it.index < oldest);
-        for (Remembered remembered : in.all(it -> Remembered.readFrom(it, true))) {
+        for (RememberedResult remembered : in.all(it -> RememberedResult.readFrom(it, true))) {
             if (remembered.index <= all.newestIndex() || all.byKey.containsKey(remembered.key)) {
                 throw new MalformedStateException("the remembered keys are not in order");
             }
@@ -76,7 +76,7 @@ record KeyMemory(TreePMap<Long, Remembered> byIndex, TreePMap<Remembered.Key, Re
     }
 
     boolean hasShownTimes() {
-        return byIndex.values().stream().anyMatch(Remembered::hasShownTime);
+        return byIndex.values().stream().anyMatch(RememberedResult::hasShownTime);
     }
 
     void writeTo(StateWriter out, boolean withShownTimes) {
@@ -85,10 +85,10 @@ record KeyMemory(TreePMap<Long, Remembered> byIndex, TreePMap<Remembered.Key, Re
 
     static KeyMemory readFrom(StateReader in, boolean withShownTimes) {
         // Not key by key with persistent maps, which is slow: there may be very many, and a restore is read between two heartbeats.
-        SortedMap<Long, Remembered> byIndex = new TreeMap<>();
-        SortedMap<Remembered.Key, Remembered> byKey = new TreeMap<>();
-        Remembered before = null;
-        for (Remembered remembered : in.all(it -> Remembered.readFrom(it, withShownTimes))) {
+        SortedMap<Long, RememberedResult> byIndex = new TreeMap<>();
+        SortedMap<RememberedResult.Key, RememberedResult> byKey = new TreeMap<>();
+        RememberedResult before = null;
+        for (RememberedResult remembered : in.all(it -> RememberedResult.readFrom(it, withShownTimes))) {
             boolean inOrder = before == null
                     || (before.index < remembered.index && before.atMillis <= remembered.atMillis);
             if (!inOrder || byKey.put(remembered.key, remembered) != null) {

@@ -84,7 +84,7 @@ public record PlanEvent(Type type, PlannedChange plan, long revision, Instant at
                 || (!events.isEmpty() && onlyShortens(revision.changes()));
     }
 
-    /** As {@link Due#afterStop} does. */
+    /** As {@link NextPlanStep#afterStop} does. */
     private static boolean onlyShortens(List<PropertyChange> changes) {
         List<Plan> removed = plans(changes, PropertyChange::before);
         List<Plan> added = plans(changes, PropertyChange::after);

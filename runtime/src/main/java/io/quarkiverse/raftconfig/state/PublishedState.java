@@ -164,17 +164,17 @@ public final class PublishedState {
 
     /** Null if the idempotency key of {@code command} is not remembered. */
     public @Nullable Earlier earlierWith(StampedCommand command) {
-        Remembered remembered = remembered(command);
+        RememberedResult remembered = remembered(command);
         Memory memory = remembered == null ? null : remembered.memory();
         return memory == null ? null
                 : memory instanceof Memory.Done done ? new Earlier(done.revision(), !done.succeeded())
                         : new Earlier(0, memory instanceof Memory.Mismatched);
     }
 
-    private @Nullable Remembered remembered(StampedCommand command) {
+    private @Nullable RememberedResult remembered(StampedCommand command) {
         String key = command.idempotencyKey();
         Transaction.Stamp stamp = command.stamp();
-        Remembered remembered = key == null ? null : keys.find(Remembered.Key.of(key), true);
+        RememberedResult remembered = key == null ? null : keys.find(RememberedResult.Key.of(key), true);
         return remembered == null || remembered.hasExpired(Math.max(timeMillis, stamp.atMillis()), stamp.keysAgeMillis())
                 ? null
                 : remembered;
@@ -182,7 +182,7 @@ public final class PublishedState {
 
     /** The stored outcome for the retry of a write. Null if its key is not remembered, or was used for another write. */
     public @Nullable Outcome answerTo(StampedCommand repetition) {
-        Remembered remembered = remembered(repetition);
+        RememberedResult remembered = remembered(repetition);
         Outcome answer = remembered == null ? null : remembered.answer(repetition, Fingerprint.of(repetition));
         return answer instanceof Outcome.KeyReused ? null : answer;
     }

@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.Property;
 /** What the application sees: a {@link ClearState}, and in front of it the values that it tries ({@link TrialOverlay}). */
 public final class SeenState implements ApplicationState {
     private final ClearState committed;
-    private final @Nullable ImaginedState tried;
+    private final @Nullable HypotheticalState tried;
     private final Version version;
 
     /**
@@ -34,7 +34,7 @@ public final class SeenState implements ApplicationState {
      * @param tried {@code committed} with the values of a trial; null for none
      * @param trialChanges how often a trial has begun or ended
      */
-    SeenState(ClearState committed, @Nullable ImaginedState tried, int trialChanges) {
+    SeenState(ClearState committed, @Nullable HypotheticalState tried, int trialChanges) {
         PublishedState stored = committed.stored;
         this.committed = committed;
         this.tried = tried;
@@ -47,7 +47,7 @@ public final class SeenState implements ApplicationState {
     }
 
     /** The same properties, to keep or to check: without the history. */
-    public ImaginedState imagined() {
+    public HypotheticalState imagined() {
         return tried == null ? committed.after(List.of()) : tried;
     }
 

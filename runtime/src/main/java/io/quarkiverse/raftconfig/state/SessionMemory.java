@@ -12,7 +12,7 @@ record SessionMemory(TreePMap<Long, Last> byIndex, TreePMap<Long, Last> bySessio
 
     static final SessionMemory EMPTY = new SessionMemory(TreePMap.empty(), TreePMap.empty(), 0);
 
-    /** Index and times are those of the entry that made it, as in {@link Remembered}. */
+    /** Index and times are those of the entry that made it, as in {@link RememberedResult}. */
     record Last(long session, long serial, long index, long atMillis, long shownMillis, Memory memory) {
     }
 

@@ -21,7 +21,7 @@ final class Branch {
     /** How long a node goes on without a sign from above, and how long one below may be silent. */
     static final long SILENCE_MILLIS_MAX = 5_000;
 
-    private final Self self;
+    private final LocalInstance self;
     private final Subject own;
     private final boolean isLeftOut;
     private final SortedMap<Long, LowerNode> below = new TreeMap<>();
@@ -35,7 +35,7 @@ final class Branch {
     private List<Build> missing = List.of();
 
     /** @param declares whether the application on this node declares one of these properties */
-    Branch(long now, Self self, Frame.Try first, Predicate<List<String>> declares) {
+    Branch(long now, LocalInstance self, Frame.Try first, Predicate<List<String>> declares) {
         this.self = self;
         this.about = first.about();
         this.own = new Subject(self, about == null ? null : declares.test(about.names()));
@@ -118,7 +118,7 @@ final class Branch {
         }
     }
 
-    void looked(long now, Look look) {
+    void looked(long now, HealthSample look) {
         own.looked(now, look);
     }
 

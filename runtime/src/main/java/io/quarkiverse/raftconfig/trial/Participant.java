@@ -22,14 +22,14 @@ public final class Participant {
     /** More than can still be on their way. */
     private static final int ENDED_MAX = 100;
 
-    private final Self self;
+    private final LocalInstance self;
     private final Predicate<List<String>> declares;
     private @Nullable Branch present;
     /** A late frame must not begin them again. */
     private final Deque<Long> ended = new ArrayDeque<>();
 
     /** @param declares whether the application declares one of the properties with these names */
-    public Participant(Self self, Predicate<List<String>> declares) {
+    public Participant(LocalInstance self, Predicate<List<String>> declares) {
         this.self = self;
         this.declares = declares;
     }
@@ -98,7 +98,7 @@ public final class Participant {
     }
 
     /** The application of this node has looked at itself. */
-    public void looked(long now, Look look) {
+    public void looked(long now, HealthSample look) {
         if (present != null) {
             present.looked(now, look);
         }

@@ -12,8 +12,8 @@ final class Subject {
     /** An application that can't even look at itself is not fine. Longer than one look. */
     private static final long LOOK_AGE_MILLIS_MAX = 5_000;
 
-    private final Self self;
-    private @Nullable Look last;
+    private final LocalInstance self;
+    private @Nullable HealthSample last;
     private long lookedAtMillis;
     private boolean wasReady;
     private boolean isTrying;
@@ -23,7 +23,7 @@ final class Subject {
     private @Nullable Use use;
 
     /** @param declares whether it declares one of the properties; null if it does not know their names */
-    Subject(Self self, @Nullable Boolean declares) {
+    Subject(LocalInstance self, @Nullable Boolean declares) {
         this.self = self;
         this.use = declares == null ? null : declares ? Use.IDLE : Use.UNDECLARED;
     }
@@ -44,7 +44,7 @@ final class Subject {
     }
 
     /** Two bad looks in a row are an objection: one may have another cause. */
-    void looked(long now, Look look) {
+    void looked(long now, HealthSample look) {
         boolean isSecond = isTrying && last != null && last.problem() != null && last.beganAtMillis() >= triesSinceMillis;
         if (isSecond && look.problem() != null && objection == null) {
             objection = look.problem();
@@ -84,7 +84,7 @@ final class Subject {
         } else if (objection != null) {
             return withUse(Tally.of(self.build(), voice(Vote.OBJECTED, objection)));
         }
-        Look its = last;
+        HealthSample its = last;
         boolean isFine = its != null && its.problem() == null && its.beganAtMillis() >= triesSinceMillis
                 && now - lookedAtMillis <= LOOK_AGE_MILLIS_MAX;
         return withUse(Tally.of(self.build(), voice(isFine ? Vote.FINE : Vote.OPEN, its == null ? "" : its.by())));

@@ -49,7 +49,7 @@ final class Guard {
     private final VertxLoop loop;
     private final int strangersMax;
     private final int handshakeMillisMax;
-    private final StrangerLog log;
+    private final UnidentifiedConnectionLog log;
     private final Predicate<String> isHostOfPeer;
     private final @Nullable Tls tls;
     /** The unidentified connections, oldest first. On the loop only. */
@@ -63,7 +63,7 @@ final class Guard {
      * @param tls null to speak in plain text only
      * @param isHostOfPeer whether a peer is or was connected from an address
      */
-    Guard(VertxLoop loop, int strangersMax, int handshakeMillisMax, @Nullable Tls tls, StrangerLog log,
+    Guard(VertxLoop loop, int strangersMax, int handshakeMillisMax, @Nullable Tls tls, UnidentifiedConnectionLog log,
             Predicate<String> isHostOfPeer) {
         this.loop = loop;
         this.strangersMax = strangersMax;

@@ -26,7 +26,8 @@ final class Attempt {
     /** With what the rules have added. */
     volatile Write write;
     /**
-     * False if {@link Rules#needCurrentState} has found that no stored value matters. Then the next start is checked already.
+     * False if {@link RuleChecks#needCurrentState} has found that no stored value matters. Then the next start is checked
+     * already.
      */
     volatile boolean dependsOnState;
     /** The rule that is being checked; null between rules. */

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.secrets.Encryption;
 import io.quarkiverse.raftconfig.state.ClearState;
-import io.quarkiverse.raftconfig.state.Due;
+import io.quarkiverse.raftconfig.state.NextPlanStep;
 import io.quarkiverse.raftconfig.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.state.Plans;
 import io.quarkiverse.raftconfig.state.PublishedState;
@@ -92,7 +92,7 @@ public final class DuePlans {
             // It may be a backup, whose nodes stopped long ago.
             revisionAfterStop = now.revision();
         }
-        Duration next = writing ? null : Due.next(now, clocks.get(), waiting(now));
+        Duration next = writing ? null : NextPlanStep.next(now, clocks.get(), waiting(now));
         if (next != null) {
             checkAfter(revisionAfterStop > 0 ? Duration.ZERO : next);
         }
@@ -104,7 +104,7 @@ public final class DuePlans {
         Set<String> reasons = unreadable.stream().map(encryption::whyNotMade).collect(Collectors.toSet());
         reasons.stream().filter(it -> !logged.contains(it)).forEach(RaftConfigLog.LOG::planWaits);
         logged = reasons;
-        return Due.plannedWith(unreadable, now);
+        return NextPlanStep.plannedWith(unreadable, now);
     }
 
     private void checkAfter(Duration delay) {
@@ -119,7 +119,7 @@ public final class DuePlans {
     }
 
     private void check() {
-        Due due;
+        NextPlanStep due;
         synchronized (this) {
             nextCheck = null;
             if (writing || !leads.getAsBoolean()) {
@@ -140,13 +140,13 @@ public final class DuePlans {
         }
     }
 
-    private @Nullable Due due(PublishedState now, Clocks time) {
+    private @Nullable NextPlanStep due(PublishedState now, Clocks time) {
         if (stopsKnown != stops.getAsInt()) {
             stopsKnown = stops.getAsInt();
             revisionAfterStop = now.revision();
         }
         ClearState clear = encryption.clear(now);
-        Due afterStop = revisionAfterStop == 0 ? null : clear.afterStop(time, revisionAfterStop);
+        NextPlanStep afterStop = revisionAfterStop == 0 ? null : clear.afterStop(time, revisionAfterStop);
         if (afterStop != null) {
             // Nothing is due before it. If it has just failed, it is repeated after a pause.
             return postponed.isEmpty() ? afterStop : null;
@@ -155,11 +155,11 @@ public final class DuePlans {
         Set<String> without = new HashSet<>(postponed);
         without.addAll(waiting(now));
         // The clear state lacks the plans that this node can't decrypt.
-        Due obsolete = Due.obsolete(now, without);
+        NextPlanStep obsolete = NextPlanStep.obsolete(now, without);
         return obsolete != null ? obsolete : clear.due(time, without);
     }
 
-    private void write(Due due) {
+    private void write(NextPlanStep due) {
         Write.Kind kind = due.kind() == null ? Write.Kind.UPKEEP
                 : due.kind() == PlannedChange.Kind.BEGIN ? Write.Kind.BEGIN : Write.Kind.END;
         writer.get().write(Write.decoded(Write.Origin.LEADER, kind, due.transaction(), TIMEOUT)).subscribe().with(done -> {

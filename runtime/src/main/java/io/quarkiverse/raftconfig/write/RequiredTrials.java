@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.state.VisibleState;
  * {@link Rule#REQUIRED_TRIAL}: rejects new values of the properties in {@code names.trial} if the write has no trial. In an
  * emergency, people can undo a change, and administrators can give a reason instead.
  */
-public record RequiredTrials(WriteRules rules) {
+public record RequiredTrials(WriteValidator rules) {
     /** The same write, unless it must be tried first. If an administrator leaves out its trial, the comment says so. */
     Write checked(Write write, VisibleState state) {
         TrialBeforeWrite trial = write.trial();

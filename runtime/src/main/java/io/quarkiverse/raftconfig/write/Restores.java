@@ -17,10 +17,10 @@ import io.quarkiverse.raftconfig.state.Plans;
 import io.quarkiverse.raftconfig.state.Proposal;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.RestorePart;
-import io.quarkiverse.raftconfig.state.Room;
+import io.quarkiverse.raftconfig.state.StoreCapacity;
 
 /** Sends a backup that has passed its rules to an empty cluster, in parts. It is restored completely or not at all. */
-record Restores(NodeCalls calls, WriteRules rules) {
+record Restores(NodeCalls calls, WriteValidator rules) {
     /**
      * @param state the current one
      * @return only the last part can fail with {@link OutcomeUnknown}: nothing is restored before it
@@ -41,7 +41,7 @@ record Restores(NodeCalls calls, WriteRules rules) {
                 ? backup.state().formerClusters().with(backup.clusterId())
                 : FormerClusters.NONE;
         List<RestorePart> parts = backup.with(replaced).parts(UUID.randomUUID().toString());
-        String full = new Room(rules.limits().store()).refusal(parts.get(0), state);
+        String full = new StoreCapacity(rules.limits().store()).refusal(parts.get(0), state);
         if (full != null) {
             throw new LimitExceeded(LimitExceeded.Kind.STORE_FULL, full);
         }

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.write;
 
-/** What a write must pass. {@link Policy} says which writes, and {@link Rules} has the code. */
+/** What a write must pass. {@link Policy} says which writes, and {@link RuleChecks} has the code. */
 enum Rule {
     /** A begin and an end are in the future. */
     TIMES,
@@ -25,7 +25,7 @@ enum Rule {
     /** The caller may write the properties that the write turns out to change. */
     RIGHTS,
 
-    // The following rules come after retries are recognized. They see the current state if Rules.needCurrentState says so.
+    // The following rules come after retries are recognized. They see the current state if RuleChecks.needCurrentState says so.
 
     /** Conditions hold now, where the write would otherwise use up its idempotency key or be sent in vain. */
     CONDITIONS,

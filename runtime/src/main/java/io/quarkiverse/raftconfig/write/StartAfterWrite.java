@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
  * {@link Rule#NEXT_START}: rejects a write if the application on this node could start before it, but not after it. The time
  * after the planned ends counts too.
  */
-public record StartAfterWrite(ValueRules values) {
+public record StartAfterWrite(ApplicationChecks values) {
     private static final String AFTER_ENDS = ". This concerns the time after the planned end of a temporary value: see GET /plans";
 
     boolean mayReject(Write write) {

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.usage.Finding;
 
 /** The rules that depend on how applications use a name: the one on this node, and the others by their verdicts. May block. */
-record UsageRules(WriteRules allowed, Write write, Basis basis, Verdicts verdicts) {
+record UsageRules(WriteValidator allowed, Write write, Basis basis, Verdicts verdicts) {
     /** {@link Rule#KNOWN_NAMES}. */
     void checkKnown() {
         // A follower checks its own names itself, and a new build may write them before it is announced.
@@ -78,7 +78,7 @@ record UsageRules(WriteRules allowed, Write write, Basis basis, Verdicts verdict
         Rejections.refuse(changes.filter(it -> it.value() != null).map(Change::name).map(InternalNames::propertyOf)
                 .flatMap(name -> Stream.ofNullable(problem.apply(name))
                         .map(why -> new Violation(PropertyName.printable(name), why)))
-                .limit(WriteRules.IMPORT_VIOLATIONS_MAX).toList());
+                .limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList());
     }
 
     /** An import from an {@link ImportSource} writes some values again, only to mark them. */
@@ -112,7 +112,7 @@ record UsageRules(WriteRules allowed, Write write, Basis basis, Verdicts verdict
 
     /** Whether no application could try the value. A verdict can't lift a trial that the settings require. */
     private boolean needsRestart(String name) {
-        ValueRules here = allowed.values();
+        ApplicationChecks here = allowed.values();
         List<Finding> users = verdicts.findings(name).values().stream().filter(it -> it.usage().isUsed()).toList();
         if (!users.stream().allMatch(Finding::needsRestart)) {
             return false;

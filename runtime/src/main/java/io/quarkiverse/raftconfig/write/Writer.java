@@ -26,8 +26,8 @@ import io.quarkiverse.raftconfig.node.call.Deadline;
 import io.quarkiverse.raftconfig.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.PublishedState;
-import io.quarkiverse.raftconfig.state.Room;
 import io.quarkiverse.raftconfig.state.StampedCommand;
+import io.quarkiverse.raftconfig.state.StoreCapacity;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.smallrye.mutiny.Uni;
@@ -37,10 +37,10 @@ import io.smallrye.mutiny.Uni;
  *
  * <pre>
  * step                     in                                  left out
- * 1  check                 Rules, as the Policy lists them
+ * 1  check                 RuleChecks, as the Policy lists them
  * 2  read                  a linearizable read                 if no rule needs the current state
  * 3  a retry?              Retries                             without an idempotency key
- * 4  check with the state  Rules
+ * 4  check with the state  RuleChecks
  * 5  ask                   the other applications; UsageRules  the question, if there is only one
  * 6  try                   TrialBeforeWrite                    without a trial
  * 7  encode                Encoding, SecretWrites
@@ -53,20 +53,20 @@ import io.smallrye.mutiny.Uni;
 public final class Writer {
     private final NodeCalls calls;
     private final Node node;
-    private final WriteRules allowed;
+    private final WriteValidator allowed;
     private final Retries retries;
-    private final Rules rules;
+    private final RuleChecks rules;
     private final Encoding encoding;
     private final SecretWrites secrets;
     /** Those in progress on this node. */
     private final Set<TrialBeforeWrite> trials = ConcurrentHashMap.newKeySet();
 
-    public Writer(NodeCalls calls, WriteRules allowed) {
+    public Writer(NodeCalls calls, WriteValidator allowed) {
         this.calls = calls;
         this.node = calls.node();
         this.allowed = allowed;
         this.retries = new Retries(allowed.limits().keysAgeMillis());
-        this.rules = new Rules(allowed);
+        this.rules = new RuleChecks(allowed);
         this.encoding = new Encoding(node, allowed.encryption());
         this.secrets = new SecretWrites(calls, allowed.encryption());
     }
@@ -268,7 +268,7 @@ public final class Writer {
                 : calls.readingForDryRun(secrets.withPlaceholders(command), attempt.deadline, attempt::judged)
                         .thenApplyAsync(later -> basis, attempt.others);
         return accepted.thenApply(its -> {
-            String full = new Room(allowed.limits().store()).refusal(command, its.stored());
+            String full = new StoreCapacity(allowed.limits().store()).refusal(command, its.stored());
             if (full != null) {
                 throw new LimitExceeded(LimitExceeded.Kind.STORE_FULL, full);
             }
@@ -369,7 +369,7 @@ public final class Writer {
         trials.forEach(TrialBeforeWrite::takeBack);
     }
 
-    WriteRules allowed() {
+    WriteValidator allowed() {
         return allowed;
     }
 }

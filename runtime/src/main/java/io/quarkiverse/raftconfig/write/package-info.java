@@ -2,7 +2,7 @@
  * The way of every write, from what its caller means to the command in the log. A {@link Write} says what is wanted,
  * {@link Policy} has the table of its rules, and {@link Writer} takes it through the steps. Start reading there.
  * <p>
- * A new rule is a constant of {@link Rule}, a line in {@link Rules}, and an entry in {@link Policy}.
+ * A new rule is a constant of {@link Rule}, a line in {@link RuleChecks}, and an entry in {@link Policy}.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.write;

@@ -39,7 +39,7 @@ import io.quarkiverse.raftconfig.state.StoreLimits;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.state.Transaction.Compare;
-import io.quarkiverse.raftconfig.write.ValueRules;
+import io.quarkiverse.raftconfig.write.ApplicationChecks;
 import io.quarkiverse.raftconfig.write.Write;
 import io.quarkiverse.raftconfig.write.WriteLimits;
 
@@ -105,7 +105,7 @@ class ConfigStoreTest {
     void whatTheApplicationDeclaresIsNotAskedOnTheThreadOfTheNode() throws InterruptedException {
         // given a store whose rules note who asks them, and a value to come back
         List<String> askedOn = new CopyOnWriteArrayList<>();
-        ValueRules rules = (name, value) -> {
+        ApplicationChecks rules = (name, value) -> {
             askedOn.add(Thread.currentThread().getName());
             return List.of();
         };

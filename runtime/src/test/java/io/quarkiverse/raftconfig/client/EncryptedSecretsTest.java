@@ -31,11 +31,11 @@ import io.quarkiverse.raftconfig.secrets.Encryption;
 import io.quarkiverse.raftconfig.secrets.Keyring;
 import io.quarkiverse.raftconfig.state.Backup;
 import io.quarkiverse.raftconfig.state.EncryptedValue;
+import io.quarkiverse.raftconfig.write.ApplicationChecks;
 import io.quarkiverse.raftconfig.write.ConflictException;
 import io.quarkiverse.raftconfig.write.StoredSecrets;
-import io.quarkiverse.raftconfig.write.ValueRules;
 import io.quarkiverse.raftconfig.write.WriteLimits;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 
 /** Secrets are stored encrypted, and the application never notices. */
 class EncryptedSecretsTest {
@@ -60,7 +60,7 @@ class EncryptedSecretsTest {
                     NameRules.DEFAULTS,
                     () -> others);
             client = new ConfigClient(replica,
-                    new WriteRules(WriteLimits.DEFAULTS, TestRules.ANY_VALUE, encryption), thread,
+                    new WriteValidator(WriteLimits.DEFAULTS, TestRules.ANY_VALUE, encryption), thread,
                     10);
             store = new BlockingConfigStore(client, thread);
             reactive = new UniConfigStore(client);
@@ -266,11 +266,11 @@ class EncryptedSecretsTest {
     @Test
     void declaredTypesAndLimitsAreThoseOfTheClearValue() {
         WriteLimits small = new WriteLimits(20, 10, WriteLimits.DEFAULTS.store(), 2, 25, 30, 600_000);
-        ValueRules digits = (name, value) -> value.matches("\\d+") ? List.of() : List.of("must be a number");
+        ApplicationChecks digits = (name, value) -> value.matches("\\d+") ? List.of() : List.of("must be a number");
         Encryption encryption = new Encryption("a", new Keyring(NEW, List.of()), NameRules.DEFAULTS, Map::of);
         AnyThread thread = new AnyThread();
         ConfigStore store = new BlockingConfigStore(
-                new ConfigClient(replica, new WriteRules(small, digits, encryption), thread, 10), thread);
+                new ConfigClient(replica, new WriteValidator(small, digits, encryption), thread, 10), thread);
         store.put(NAME, "1234567890");
         store.put(NAME, "1");
         store.rollback(1, "", WriteOptions.DEFAULTS);
@@ -316,7 +316,7 @@ class EncryptedSecretsTest {
         AnyThread thread = new AnyThread();
         Encryption encryption = new Encryption("b", new Keyring(NEW, List.of()), former, Map::of);
         ConfigStore earlier = new BlockingConfigStore(new ConfigClient(replica,
-                new WriteRules(WriteLimits.DEFAULTS, TestRules.ANY_VALUE, encryption), thread, 10), thread);
+                new WriteValidator(WriteLimits.DEFAULTS, TestRules.ANY_VALUE, encryption), thread, 10), thread);
         WriteOptions once = WriteOptions.DEFAULTS.withIdempotencyKey("k-1");
         long revision = earlier.put("token-bucket.capacity", "7", once).revision();
         assertThat(EncryptedValue.isEncrypted(stored("token-bucket.capacity"))).isTrue();
@@ -367,7 +367,7 @@ class EncryptedSecretsTest {
     private static ConfigClient client(InMemoryNode replica, String key) {
         Encryption encryption = new Encryption("a", new Keyring(key, List.of()), NameRules.DEFAULTS, Map::of);
         return new ConfigClient(replica,
-                new WriteRules(WriteLimits.DEFAULTS, TestRules.ANY_VALUE, encryption),
+                new WriteValidator(WriteLimits.DEFAULTS, TestRules.ANY_VALUE, encryption),
                 new AnyThread(), 10);
     }
 }

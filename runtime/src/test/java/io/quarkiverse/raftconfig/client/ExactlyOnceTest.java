@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.node.call.CallingThread;
 import io.quarkiverse.raftconfig.ports.NodeSettings;
 import io.quarkiverse.raftconfig.ports.PeerResponse;
 import io.quarkiverse.raftconfig.write.WriteLimits;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 import io.smallrye.mutiny.Uni;
 
 /** What a caller of the stores sees of a leader that dies, or is cut off, with a write: that it takes longer. */
@@ -208,7 +208,7 @@ class ExactlyOnceTest {
     }
 
     private static ReactiveConfigStore store(VirtualCluster cluster, NodeId node) {
-        WriteRules rules = TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS);
+        WriteValidator rules = TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS);
         return new UniConfigStore(new ConfigClient(cluster.node(node), rules, THREAD, 0));
     }
 }

@@ -42,13 +42,13 @@ import io.quarkiverse.raftconfig.state.Rollback;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.state.VisibleState;
+import io.quarkiverse.raftconfig.write.ApplicationChecks;
 import io.quarkiverse.raftconfig.write.DuePlans;
 import io.quarkiverse.raftconfig.write.Schedule;
 import io.quarkiverse.raftconfig.write.Target;
-import io.quarkiverse.raftconfig.write.ValueRules;
 import io.quarkiverse.raftconfig.write.Write;
 import io.quarkiverse.raftconfig.write.WriteLimits;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 import io.quarkiverse.raftconfig.write.Written;
 
 /** Where plans meet secrets, retries, rollbacks, proposals and backups. */
@@ -79,7 +79,7 @@ class FeaturesTogetherTest {
             this.node = node;
             this.encryption = new Encryption("a", new Keyring(key, List.of(previousKeys)), names, Map::of);
             this.client = new ConfigClient(node,
-                    new WriteRules(WriteLimits.DEFAULTS, TestRules.requiring("name"), encryption), thread, 0);
+                    new WriteValidator(WriteLimits.DEFAULTS, TestRules.requiring("name"), encryption), thread, 0);
             this.store = new BlockingConfigStore(client, thread);
             this.plans = new DuePlans(node::state, () -> true, client::writer, encryption,
                     () -> new Clocks(Instant.ofEpochMilli(node.leaderMillis), node.leaderMillis), () -> 0,
@@ -177,8 +177,9 @@ class FeaturesTogetherTest {
     @ValueSource(ints = { 10, 100 })
     void aRollbackToATemporaryPasswordLeavesTheLastingOneInTheEnd(int seconds) {
         // given an application without approvals, and a temporary password that was overwritten
-        ConfigStore plain = new BlockingConfigStore(new ConfigClient(node, new WriteRules(WriteLimits.DEFAULTS, ValueRules.NONE,
-                new Encryption("a", new Keyring(KEY, List.of()), NameRules.DEFAULTS, Map::of)), AnyThread.alone(), 0),
+        ConfigStore plain = new BlockingConfigStore(
+                new ConfigClient(node, new WriteValidator(WriteLimits.DEFAULTS, ApplicationChecks.NONE,
+                        new Encryption("a", new Keyring(KEY, List.of()), NameRules.DEFAULTS, Map::of)), AnyThread.alone(), 0),
                 AnyThread.alone());
         store.put(PASSWORD, "lasting");
         write(Write.Origin.JAVA, null, MINUTE, null, put(PASSWORD, "temporary"));
@@ -251,7 +252,7 @@ class FeaturesTogetherTest {
         store.put(PASSWORD, "first");
         store.put(PASSWORD, "second");
         var names = new NameRules(NameRules.PROTECTED, name -> false, List.of(), List.of("fee"));
-        var rules = new WriteRules(WriteLimits.DEFAULTS, ValueRules.NONE,
+        var rules = new WriteValidator(WriteLimits.DEFAULTS, ApplicationChecks.NONE,
                 new Encryption("a", new Keyring(KEY, List.of()), names, Map::of));
 
         // when it sends a rollback as a transaction

@@ -25,10 +25,10 @@ import io.quarkiverse.raftconfig.state.FormerClusters;
 import io.quarkiverse.raftconfig.state.StoreLimits;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
+import io.quarkiverse.raftconfig.write.ApplicationChecks;
 import io.quarkiverse.raftconfig.write.ConflictException;
-import io.quarkiverse.raftconfig.write.ValueRules;
 import io.quarkiverse.raftconfig.write.WriteLimits;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 
 /** What a restore answers, and what of it never reaches the log. */
 class RestoresTest {
@@ -76,9 +76,9 @@ class RestoresTest {
 
     @Test
     void noValueIsRestoredThatTheApplicationCouldNotUse() {
-        ValueRules rules = (name, value) -> name.equals("b") ? List.of("must be a number: acme.Shop#b declares int")
+        ApplicationChecks rules = (name, value) -> name.equals("b") ? List.of("must be a number: acme.Shop#b declares int")
                 : List.of();
-        WriteRules strict = TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS, rules);
+        WriteValidator strict = TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS, rules);
         TestWrites.Restoring restores = new TestWrites.Restoring(new ConfigClient(replica, strict, thread, 0));
         assertThatThrownBy(() -> restores.restore(backup("a", "b"), false, TIMEOUT).await().indefinitely())
                 .isInstanceOf(Refused.class).hasMessageContaining("acme.Shop#b");

@@ -7,22 +7,22 @@ import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.secrets.Encryption;
 import io.quarkiverse.raftconfig.secrets.Keyring;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
-import io.quarkiverse.raftconfig.write.ValueRules;
+import io.quarkiverse.raftconfig.write.ApplicationChecks;
 import io.quarkiverse.raftconfig.write.WriteLimits;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 
 /** Rules for writes that are not encrypted. */
 final class TestRules {
-    static final ValueRules ANY_VALUE = (name, value) -> List.of();
+    static final ApplicationChecks ANY_VALUE = (name, value) -> List.of();
 
     private TestRules() {
     }
 
     /** Of an application that does not start without the property {@code required}. */
-    static ValueRules requiring(String required) {
-        return new ValueRules() {
+    static ApplicationChecks requiring(String required) {
+        return new ApplicationChecks() {
             @Override
             public List<String> problems(String name, String value) {
                 return List.of();
@@ -34,7 +34,7 @@ final class TestRules {
             }
 
             @Override
-            public List<Violation> problemsOfNextStart(List<Change> changes, ImaginedState before) {
+            public List<Violation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
                 return before.find(required) != null && before.after(changes).find(required) == null
                         ? List.of(new Violation(required, "is required by Shop"))
                         : List.of();
@@ -42,11 +42,11 @@ final class TestRules {
         };
     }
 
-    static WriteRules of(WriteLimits limits, NameRules names) {
+    static WriteValidator of(WriteLimits limits, NameRules names) {
         return of(limits, names, ANY_VALUE);
     }
 
-    static WriteRules of(WriteLimits limits, NameRules names, ValueRules values) {
-        return new WriteRules(limits, values, new Encryption("", new Keyring(null, List.of()), names, Map::of));
+    static WriteValidator of(WriteLimits limits, NameRules names, ApplicationChecks values) {
+        return new WriteValidator(limits, values, new Encryption("", new Keyring(null, List.of()), names, Map::of));
     }
 }

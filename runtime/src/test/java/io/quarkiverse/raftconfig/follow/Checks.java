@@ -25,7 +25,7 @@ final class Checks {
     }
 
     /** A follower shows another state than before. */
-    void shown(Follower follower, @Nullable Standing before, Standing after) {
+    void shown(Follower follower, @Nullable FeedStatus before, FeedStatus after) {
         PublishedState state = after.state();
         PublishedState truth = tree.truth.stateAt(after.cluster(), state.revision());
         if (truth == null) {
@@ -52,25 +52,25 @@ final class Checks {
     /** A follower notices soon that nobody confirms the state of its source any more. It only stays to get a later state. */
     void leavesWhoIsCutOff(Follower follower) {
         Node source = follower.source();
-        Standing its = source == null || !follower.hearsSource() ? null : source.serving.standing();
+        FeedStatus its = source == null || !follower.hearsSource() ? null : source.serving.standing();
         if (its == null || tree.now() - its.confirmedAtMillis() < Timing.AGE_MILLIS_MAX + 3_000) {
             return;
         }
-        Standing mine = follower.standing();
+        FeedStatus mine = follower.standing();
         require(mine == null || (mine.cluster().equals(its.cluster()) && mine.state().revision() < its.state().revision()),
                 "a follower stays with a source that is cut off", follower);
     }
 
     /** A follower writes, and looks at the result when it has the answer. */
     void write(Follower follower) {
-        Standing begun = follower.standing();
+        FeedStatus begun = follower.standing();
         if (begun != null) {
             String name = "write." + ++lastWrite;
             Transaction change = new Transaction("bob", null, null, List.of(new Change(name, "1", Expectation.none()),
                     new Change("write." + (lastWrite - 20), null, Expectation.none())));
             InSession write = new InSession(lastWrite, 1, begun.state().lastApplied(), change);
             follower.ask(new Question.Write(begun.cluster(), Bytes.wrap(CommandCodec.encode(write))), reply -> {
-                Standing now = follower.standing();
+                FeedStatus now = follower.standing();
                 if (reply instanceof Reply.Written written && now != null) {
                     tree.count("writes");
                     acknowledge(written.place());
@@ -95,7 +95,7 @@ final class Checks {
         // Every other one is for a dry run.
         Bytes dryRun = tree.counts.getOrDefault("reads", 0L) % 2 == 0 ? null : Bytes.wrap(new byte[] { 1 });
         follower.ask(new Question.Read(dryRun), reply -> {
-            Standing now = follower.standing();
+            FeedStatus now = follower.standing();
             if (reply instanceof Reply.ReadAt && now != null) {
                 tree.count("reads");
                 require(!now.cluster().equals(cluster) || now.state().revision() >= acknowledged,
@@ -148,19 +148,19 @@ final class Checks {
     private long lost() {
         Truth.Cluster living = tree.truth.living();
         return tree.followers.stream().filter(follower -> {
-            Standing now = follower.standing();
+            FeedStatus now = follower.standing();
             List<Node> path = follower.path();
             return now == null || !now.has(new Place(living.id, living.newest().revision()))
                     || !(path.get(path.size() - 1) instanceof Member);
         }).count();
     }
 
-    private Below all() {
-        return new Below(tree.followers.size(), tree.truth.living().newest().revision());
+    private SubtreeSummary all() {
+        return new SubtreeSummary(tree.followers.size(), tree.truth.living().newest().revision());
     }
 
-    private Below counted() {
-        return tree.members.stream().map(member -> member.serving.below()).reduce(Below.NONE, Below::and);
+    private SubtreeSummary counted() {
+        return tree.members.stream().map(member -> member.serving.below()).reduce(SubtreeSummary.NONE, SubtreeSummary::and);
     }
 
     private void require(boolean holds, String what, Node where) {

@@ -51,7 +51,7 @@ final class Follower extends Node {
     }
 
     @Nullable
-    Standing standing() {
+    FeedStatus standing() {
         return serving.standing();
     }
 
@@ -59,7 +59,7 @@ final class Follower extends Node {
         if (!isUp) {
             return;
         }
-        Standing before = standing();
+        FeedStatus before = standing();
         FollowEffects effects = following.step(tree.now(), input);
         for (FollowEffects.Close close : effects.close()) {
             tree.count(close.reason() == Reason.RING ? "rings broken" : close.reason().name());
@@ -75,7 +75,7 @@ final class Follower extends Node {
                 link.sendUp(send.frame());
             }
         }
-        Standing after = standing();
+        FeedStatus after = standing();
         if (after != null && !after.equals(before)) {
             shown(before, after);
             drain();
@@ -102,7 +102,7 @@ final class Follower extends Node {
         }
     }
 
-    private void shown(@Nullable Standing before, Standing after) {
+    private void shown(@Nullable FeedStatus before, FeedStatus after) {
         PublishedState state = after.state();
         if (before != null && before.state() == state) {
             return;
@@ -130,7 +130,7 @@ final class Follower extends Node {
 
     @Override
     void receivedFromAbove(Link link, Frame frame) {
-        Standing mine = standing();
+        FeedStatus mine = standing();
         if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
             Consumer<Reply> asker = reply -> link.sendUp(new Frame.Answer(ask.id(), reply));
             if (check.build().equals(build)) {

@@ -270,7 +270,7 @@ class FollowingRulesTest {
         source.publish();
     }
 
-    private Standing standing() {
+    private FeedStatus standing() {
         return Objects.requireNonNull(following.standing());
     }
 }

@@ -64,7 +64,7 @@ final class Member extends Node {
             if (isFormer ? tree.isFormerClusterAlive && !isCut : hearsLeader() && state == cluster.newest()) {
                 confirmedAtMillis = tree.now();
             }
-            serving.publish(new Standing(cluster.id, state, confirmedAtMillis, List.of(), tree.truth.before(cluster)));
+            serving.publish(new FeedStatus(cluster.id, state, confirmedAtMillis, List.of(), tree.truth.before(cluster)));
             drain();
         }
     }

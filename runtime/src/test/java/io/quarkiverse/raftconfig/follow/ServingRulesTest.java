@@ -84,12 +84,12 @@ class ServingRulesTest {
         follow(2, null);
         frames(1);
         frames(2);
-        report(1, new Below(11, 7));
-        report(2, new Below(21, 5));
-        assertThat(serving.below()).isEqualTo(new Below(32, 5));
+        report(1, new SubtreeSummary(11, 7));
+        report(2, new SubtreeSummary(21, 5));
+        assertThat(serving.below()).isEqualTo(new SubtreeSummary(32, 5));
 
         // when somebody waits for revision 7, and one is lost before it has it
-        SortedMap<Long, Below> asked = serving.belowByLink();
+        SortedMap<Long, SubtreeSummary> asked = serving.belowByLink();
         assertThat(serving.awaited(7, asked)).isEqualTo(new Reply.Awaited(32, 21, 0));
         serving.closed(2);
 
@@ -103,7 +103,7 @@ class ServingRulesTest {
         follow(1, null);
         follow(2, null);
         now += Timing.AGE_MILLIS_MAX;
-        report(2, new Below(1, 0));
+        report(2, new SubtreeSummary(1, 0));
         now += 1;
         assertThat(serving.over(now)).containsExactly(1L);
     }
@@ -118,7 +118,7 @@ class ServingRulesTest {
         serving.received(now, 1, new Frame.Builds(List.of(orders)), false);
         serving.received(now, 2, new Frame.Builds(List.of(orders)), false);
         now += Timing.ALIVE_MILLIS;
-        report(2, new Below(1, 0));
+        report(2, new SubtreeSummary(1, 0));
 
         // when the application is asked, then the other one gets the question
         assertThat(serving.ask(1, 1_000, new Question.Check(orders, Bytes.EMPTY, null))).isEqualTo(2);
@@ -160,14 +160,14 @@ class ServingRulesTest {
     }
 
     private void publish() {
-        serving.publish(new Standing(CLUSTER, new ConfigState().published(), now, List.of(), List.of()));
+        serving.publish(new FeedStatus(CLUSTER, new ConfigState().published(), now, List.of(), List.of()));
     }
 
     private void follow(long link, @Nullable String address) {
         serving.received(now, link, new Frame.Follow(link, address), true);
     }
 
-    private void report(long link, Below below) {
+    private void report(long link, SubtreeSummary below) {
         serving.received(now, link, new Frame.Report(below), true);
     }
 

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.follow.Below;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Inquiry;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.follow.SubtreeSummary;
 import io.quarkiverse.raftconfig.node.trial.Checked;
 import io.quarkiverse.raftconfig.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.node.trial.Followers;
@@ -173,8 +173,8 @@ class FollowersOfMembersTest {
         }
 
         @Override
-        public Below below() {
-            return Below.NONE;
+        public SubtreeSummary below() {
+            return SubtreeSummary.NONE;
         }
 
         @Override
@@ -211,8 +211,8 @@ class FollowersOfMembersTest {
     private static Followers followers(CompletionStage<Reply.Awaited> awaited) {
         return new Followers() {
             @Override
-            public Below below() {
-                return Below.NONE;
+            public SubtreeSummary below() {
+                return SubtreeSummary.NONE;
             }
 
             @Override

@@ -23,8 +23,8 @@ import io.quarkiverse.raftconfig.state.CommandCodec;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.trial.Conductor.Reason;
 import io.quarkiverse.raftconfig.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.trial.HealthSample;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
-import io.quarkiverse.raftconfig.trial.Look;
 
 /** Three members try a value for ten seconds. */
 class TrialsOfMembersTest {
@@ -153,8 +153,8 @@ class TrialsOfMembersTest {
         }
 
         @Override
-        public CompletionStage<Look> look(long now, Phase phase) {
-            return CompletableFuture.completedFuture(new Look(now,
+        public CompletionStage<HealthSample> look(long now, Phase phase) {
+            return CompletableFuture.completedFuture(new HealthSample(now,
                     (tries && isBad) || (phase != Phase.BEFORE && isEverywhere) ? "fails requests" : null, "test", !isIdle));
         }
     }

@@ -14,7 +14,7 @@ class RhythmTest {
 
     @Test
     void theFirstRunIsAtTheStartOrAfterItsDelayWhateverChanges() {
-        Rhythm rhythm = started(100, 60);
+        JobInterval rhythm = started(100, 60);
 
         assertThat(change(rhythm, 5, 20)).isEqualTo(100);
         // also if the scheduler is late
@@ -42,16 +42,16 @@ class RhythmTest {
 
     @Test
     void changesInARowDoNotPutOffARun() {
-        Rhythm rhythm = ranAt(0, 10);
+        JobInterval rhythm = ranAt(0, 10);
 
         assertThat(LongStream.range(1, 10).map(now -> change(rhythm, 10 + now % 2, now))).allMatch(it -> it <= 11);
     }
 
     @Test
     void aJobThatWasOffContinuesInTheRhythmOfItsLastRunOrOfTheStart() {
-        Rhythm hadRun = ranAt(7, 60);
+        JobInterval hadRun = ranAt(7, 60);
         hadRun.change(null, Instant.ofEpochSecond(10));
-        Rhythm neverRan = new Rhythm(Instant.ofEpochSecond(3));
+        JobInterval neverRan = new JobInterval(Instant.ofEpochSecond(3));
         neverRan.change(null, Instant.ofEpochSecond(3));
 
         assertThat(hadRun.next()).isNull();
@@ -59,19 +59,19 @@ class RhythmTest {
         assertThat(change(neverRan, 60, 1000)).isEqualTo(1023);
     }
 
-    private static Rhythm started(long first, long interval) {
-        Rhythm rhythm = new Rhythm(Instant.ofEpochSecond(first));
+    private static JobInterval started(long first, long interval) {
+        JobInterval rhythm = new JobInterval(Instant.ofEpochSecond(first));
         rhythm.change(Duration.ofSeconds(interval), Instant.EPOCH);
         return rhythm;
     }
 
-    private static Rhythm ranAt(long last, long interval) {
-        Rhythm rhythm = started(0, interval);
+    private static JobInterval ranAt(long last, long interval) {
+        JobInterval rhythm = started(0, interval);
         rhythm.ran(Instant.ofEpochSecond(last));
         return rhythm;
     }
 
-    private static long change(Rhythm rhythm, long interval, long now) {
+    private static long change(JobInterval rhythm, long interval, long now) {
         rhythm.change(Duration.ofSeconds(interval), Instant.ofEpochSecond(now));
         return Objects.requireNonNull(rhythm.next()).getEpochSecond();
     }

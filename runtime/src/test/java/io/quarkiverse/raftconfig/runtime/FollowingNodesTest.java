@@ -38,7 +38,7 @@ import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.Rollback;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.wire.tls.FollowToken;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.PropertiesConfigSource;
@@ -211,7 +211,7 @@ class FollowingNodesTest {
 
     /** As that of the application, without its rules for values. */
     private static ConfigClient client(RunningNode node) {
-        WriteRules rules = new WriteRules(node.settings().writeLimits(),
+        WriteValidator rules = new WriteValidator(node.settings().writeLimits(),
                 (name, value) -> List.of(), node.encryption());
         return new ConfigClient(node.node(), rules,
                 new QuarkusCallingThread(FollowingNodesTest.class.getClassLoader(), "test", node.times()), 1);

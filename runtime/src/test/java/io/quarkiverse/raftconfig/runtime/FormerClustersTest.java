@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.state.Backup;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.store.FollowedState;
 import io.quarkiverse.raftconfig.tool.RaftConfigTool;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 import io.quarkus.runtime.LaunchMode;
 
 /** Members know which clusters theirs has replaced, and their followers learn it from them, over real sockets. */
@@ -134,7 +134,7 @@ class FormerClustersTest {
 
     private static void restore(Backup backup, RunningNode member) {
         Settings settings = member.settings();
-        WriteRules rules = new WriteRules(settings.writeLimits(), (name, value) -> List.of(),
+        WriteValidator rules = new WriteValidator(settings.writeLimits(), (name, value) -> List.of(),
                 member.encryption());
         ConfigClient client = new ConfigClient(member.node(), rules,
                 new QuarkusCallingThread(FormerClustersTest.class.getClassLoader(), "test", member.times()), 0);

@@ -42,7 +42,7 @@ import io.quarkiverse.raftconfig.settings.TestSettings;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.wire.tls.FollowToken;
 import io.quarkiverse.raftconfig.write.Write;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 import io.quarkus.runtime.LaunchMode;
 
 /** A value is checked by all applications that read it: a member, and nodes that follow it over real sockets. */
@@ -257,7 +257,7 @@ class OtherApplicationsTest {
     }
 
     private void write(RunningNode through, String name, String value, boolean isDryRun) {
-        WriteRules rules = new WriteRules(through.settings().writeLimits(),
+        WriteValidator rules = new WriteValidator(through.settings().writeLimits(),
                 (any, other) -> List.of(), through.encryption());
         ConfigClient client = new ConfigClient(through.node(), rules,
                 new QuarkusCallingThread(OtherApplicationsTest.class.getClassLoader(), "test", through.times()), 1);

@@ -37,8 +37,8 @@ import io.quarkiverse.raftconfig.state.CommandCodec;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.trial.Conductor.Reason;
 import io.quarkiverse.raftconfig.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.trial.HealthSample;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
-import io.quarkiverse.raftconfig.trial.Look;
 import io.quarkus.runtime.LaunchMode;
 
 /** A member, and nodes that follow it directly and through another one, try a value. */
@@ -176,10 +176,11 @@ class TrialsOfFollowersTest {
         }
 
         @Override
-        public CompletionStage<Look> look(long now, Phase phase) {
+        public CompletionStage<HealthSample> look(long now, Phase phase) {
             return CompletableFuture
                     .completedFuture(
-                            new Look(now, isBad && tries && name.equals("orders") ? "fails requests" : null, "test", true));
+                            new HealthSample(now, isBad && tries && name.equals("orders") ? "fails requests" : null, "test",
+                                    true));
         }
     }
 }

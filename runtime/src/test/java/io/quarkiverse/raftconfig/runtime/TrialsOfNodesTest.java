@@ -26,8 +26,8 @@ import io.quarkiverse.raftconfig.state.CommandCodec;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.trial.Conductor.Reason;
 import io.quarkiverse.raftconfig.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.trial.HealthSample;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
-import io.quarkiverse.raftconfig.trial.Look;
 
 /**
  * Three members over real sockets try a value. {@code TrialsOfMembersTest} has the other courses of a trial, in virtual time.
@@ -90,8 +90,8 @@ class TrialsOfNodesTest {
         }
 
         @Override
-        public CompletionStage<Look> look(long now, Phase phase) {
-            return CompletableFuture.completedFuture(new Look(now, null, "test", true));
+        public CompletionStage<HealthSample> look(long now, Phase phase) {
+            return CompletableFuture.completedFuture(new HealthSample(now, null, "test", true));
         }
     }
 }

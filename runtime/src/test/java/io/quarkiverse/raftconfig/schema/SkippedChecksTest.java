@@ -86,7 +86,8 @@ class SkippedChecksTest {
                 new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of(), parts,
                 new Keepers(schema, reads.reads(), readers, parts,
                         new Keepers.Start(ClearState.EMPTY.after(List.of()), Set.of(), false)));
-        return new NextStart(schema, uses, new ImaginedConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application),
+        return new NextStart(schema, uses,
+                new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application),
                 new DeclaredValues(schema, config, ConfigRecipe.PLAIN,
                         Validation.buildDefaultValidatorFactory().getValidator(),
                         application),

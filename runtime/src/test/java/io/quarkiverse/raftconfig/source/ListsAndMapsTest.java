@@ -80,11 +80,11 @@ class ListsAndMapsTest {
         }
 
         // and they are without it as soon as the configuration has heard
-        source.takeUpNames(States.seen(state), config);
+        source.refreshNames(States.seen(state), config);
         lists(config).forEach(list -> assertThat(list.get()).isEqualTo(List.of("a")));
         maps(config).forEach(map -> assertThat(map.get()).isEqualTo(Map.of("x", "1")));
         put("tags[0]", null);
-        source.takeUpNames(States.seen(state), config);
+        source.refreshNames(States.seen(state), config);
         assertThatThrownBy(() -> config.getValues("tags", String.class)).isInstanceOf(NoSuchElementException.class);
     }
 
@@ -101,7 +101,7 @@ class ListsAndMapsTest {
         assertThat(config.getOptionalValue("other", String.class)).isEmpty();
 
         // when the configuration has heard, then a reader that began before still gets the elements
-        source.takeUpNames(States.seen(state), config);
+        source.refreshNames(States.seen(state), config);
         assertThat(config.getOptionalValue("tags[0]", String.class)).contains("a");
 
         // and later nobody does
@@ -132,7 +132,7 @@ class ListsAndMapsTest {
         assertThat(source.without(() -> config.getOptionalValue("tags[1]", String.class))).isEmpty();
 
         // and the live value is without it as soon as it follows
-        values.takeUpNames(States.seen(state));
+        values.refreshNames(States.seen(state));
         values.follow(States.seen(state)).join();
         assertThat(element.get()).isEqualTo(Optional.empty());
     }
@@ -163,7 +163,7 @@ class ListsAndMapsTest {
         try {
             Future<?> notifier = threads.submit(() -> {
                 while (state.published().lastApplied() < CHANGES) {
-                    values.takeUpNames(States.seen(state));
+                    values.refreshNames(States.seen(state));
                 }
             });
             List<Future<Integer>> readers = new ArrayList<>();
@@ -236,7 +236,7 @@ class ListsAndMapsTest {
             }
 
             // and then everybody sees the form that was written last
-            values.takeUpNames(States.seen(state));
+            values.refreshNames(States.seen(state));
             values.follow(States.seen(state)).join();
             if (list != null) {
                 lists(config).forEach(it -> assertThat(it.get()).isEqualTo(list));
@@ -403,7 +403,7 @@ class ListsAndMapsTest {
                 .withSources(new PropertiesConfigSource(file, "file", 250))
                 .withSources(source, source.lastValues())
                 .build();
-        source.takeUpNames(States.seen(state), config);
+        source.refreshNames(States.seen(state), config);
         return config;
     }
 }

@@ -100,7 +100,7 @@ class LiveValuesTest {
                 List.of(new Change("discount", "3", Expectation.none())))));
         other.publish();
         state.replaceWith(other);
-        values.takeUpNames(States.seen(state));
+        values.refreshNames(States.seen(state));
 
         // then the configuration lists it
         List<String> names = new ArrayList<>();
@@ -139,7 +139,7 @@ class LiveValuesTest {
         // when another bean asks for the same, after a change that nobody was told of yet
         put(null, "many.of.b", "2");
         values.mapping(Many.class, "many");
-        values.takeUpNames(States.seen(state));
+        values.refreshNames(States.seen(state));
         values.follow(States.seen(state)).join();
 
         // then the new name is not missed
@@ -232,7 +232,7 @@ class LiveValuesTest {
         state.apply(index, TransactionCodec.encode(transaction));
         state.publish();
         if (values != null) {
-            values.takeUpNames(States.seen(state));
+            values.refreshNames(States.seen(state));
             values.follow(States.seen(state)).join();
         }
     }

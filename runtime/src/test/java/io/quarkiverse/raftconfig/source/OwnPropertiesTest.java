@@ -138,7 +138,7 @@ class OwnPropertiesTest {
         assertThat(orders.winner("t[1]").name()).isEqualTo("%orders.t[0]");
 
         put("%orders.t[0]", null);
-        orders.source.takeUpNames(States.seen(state), orders.config);
+        orders.source.refreshNames(States.seen(state), orders.config);
 
         assertThat(orders.config.getValues("t", String.class)).containsExactly("a", "b");
     }
@@ -194,7 +194,7 @@ class OwnPropertiesTest {
                 .withInterceptors(interceptor).withSources(source, source.lastValues(),
                         new PropertiesConfigSource(file, "file", 250), new PropertiesConfigSource(environment, "env", 300))
                 .build();
-        source.takeUpNames(States.seen(state), config);
+        source.refreshNames(States.seen(state), config);
         return new Application(source, config);
     }
 

@@ -107,7 +107,7 @@ class SeenReadsTest {
 
         // then the record stays small, any name may be in use, and known ones are still counted
         assertThat(seen.names()).hasSizeLessThan(SeenReads.CHARACTERS_MAX / 100);
-        assertThat(seen.nextNews()).isNull();
+        assertThat(seen.pollPending()).isNull();
         assertThat(uses.effect("never.seen")).isEqualTo(Effect.RESTART);
         assertThat(uses.needsRestart("never.seen")).isFalse();
         read("known", SeenReads.SEVERAL);

@@ -77,7 +77,7 @@ class TrialOverlayTest {
     }
 
     private void follow() {
-        values.takeUpNames(seen());
+        values.refreshNames(seen());
         values.follow(seen()).join();
     }
 

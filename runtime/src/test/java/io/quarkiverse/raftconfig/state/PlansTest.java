@@ -46,7 +46,7 @@ class PlansTest {
         assertThat(value("discount")).isEqualTo("20");
         assertThat(Plans.find(state.published(), "discount")).isEqualTo(new PlannedChange("discount", Kind.END, "0", second(50),
                 null, 2, "ann", "why"));
-        assertThat(Due.next(state.published(), clocks(20), Set.of())).isEqualTo(Duration.ofSeconds(30));
+        assertThat(NextPlanStep.next(state.published(), clocks(20), Set.of())).isEqualTo(Duration.ofSeconds(30));
 
         // when it is too early, then nothing is due
         assertThat(due(state.published(), clocks(49))).isNull();
@@ -55,7 +55,7 @@ class PlansTest {
         makeAllDue(50);
         assertThat(state.published().properties().keySet()).containsExactly("discount");
         assertThat(value("discount")).isEqualTo("0");
-        assertThat(Due.next(state.published(), clocks(50), Set.of())).isNull();
+        assertThat(NextPlanStep.next(state.published(), clocks(50), Set.of())).isNull();
     }
 
     @Test
@@ -202,9 +202,9 @@ class PlansTest {
         aheadMillis = Duration.ofMinutes(50).toMillis();
 
         // when the leader has noticed that
-        Due shortened = Due.afterStop(state.published(), clocks(stopped), state.published().revision());
+        NextPlanStep shortened = NextPlanStep.afterStop(state.published(), clocks(stopped), state.published().revision());
         apply(Objects.requireNonNull(shortened).transaction());
-        assertThat(Due.afterStop(state.published(), clocks(stopped), state.published().revision())).isNull();
+        assertThat(NextPlanStep.afterStop(state.published(), clocks(stopped), state.published().revision())).isNull();
 
         // then the history shows that as the leader's work
         VisibleState history = state.published().visible();
@@ -351,7 +351,7 @@ class PlansTest {
             // At the end a leader is up to date.
             second += 1_000;
             cluster.now = second * 1_000;
-            while (Due.next(cluster.state.published(), clocks(second(second)), Set.of()) != null) {
+            while (NextPlanStep.next(cluster.state.published(), clocks(second(second)), Set.of()) != null) {
                 lead(cluster.state.published(), second);
                 check();
             }
@@ -452,7 +452,7 @@ class PlansTest {
     }
 
     private static @Nullable Transaction due(PublishedState state, Clocks now) {
-        Due due = Due.in(state, now, Set.of());
+        NextPlanStep due = NextPlanStep.in(state, now, Set.of());
         return due == null ? null : due.transaction();
     }
 

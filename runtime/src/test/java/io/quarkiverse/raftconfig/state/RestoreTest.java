@@ -179,14 +179,16 @@ class RestoreTest {
     @Test
     void whatWouldFillTheStoreIsRefusedWithItsFirstPart() {
         RestorePart first = large().parts("r").get(0);
-        assertThat(new Room(new StoreLimits(10, 1 << 20)).refusal(first, fresh.published())).isNull();
-        assertThat(new Room(new StoreLimits(9, 1 << 20)).refusal(first, fresh.published())).contains("limits.properties");
-        assertThat(new Room(new StoreLimits(10, 1 << 19)).refusal(first, fresh.published())).contains("limits.state-size");
+        assertThat(new StoreCapacity(new StoreLimits(10, 1 << 20)).refusal(first, fresh.published())).isNull();
+        assertThat(new StoreCapacity(new StoreLimits(9, 1 << 20)).refusal(first, fresh.published()))
+                .contains("limits.properties");
+        assertThat(new StoreCapacity(new StoreLimits(10, 1 << 19)).refusal(first, fresh.published()))
+                .contains("limits.state-size");
     }
 
     @Test
     void aWriteFindsNoRoomBesideARestoreThatMayStillEnd() {
-        Room room = new Room(new StoreLimits(10, 1 << 20));
+        StoreCapacity room = new StoreCapacity(new StoreLimits(10, 1 << 20));
         room.claim(last(large().parts("r")), fresh.published());
         assertThat(room.refusal(transaction(null, "x", "1"), fresh.published())).contains("limits.properties");
     }

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Compare;
 /** What may be appended, so that the state stays within its limits whatever becomes of what is under way. */
 class RoomTest {
     private final ConfigState state = new ConfigState();
-    private Room room = new Room(new StoreLimits(3, 1_000));
+    private StoreCapacity room = new StoreCapacity(new StoreLimits(3, 1_000));
     private long index;
 
     @Test
@@ -36,7 +36,7 @@ class RoomTest {
 
     @Test
     void theBytesAreLimitedToo() {
-        room = new Room(new StoreLimits(100, 200));
+        room = new StoreCapacity(new StoreLimits(100, 200));
         apply(transaction(put("a", "x".repeat(100))));
         assertThat(refusal(transaction(put("b", "x".repeat(100))))).contains("at most 200 bytes", "limits.state-size");
         assertThat(refusal(transaction(put("a", "y".repeat(100))))).isNull();
@@ -46,7 +46,7 @@ class RoomTest {
     @Test
     void whatIsUnderWayCountsAsThere() {
         // given three puts under way, when one of them is over, then there is room for one more
-        Room.Claim first = claim(transaction(put("a", "1")));
+        StoreCapacity.Claim first = claim(transaction(put("a", "1")));
         claim(transaction(put("b", "1")));
         claim(transaction(put("c", "1")));
         assertThat(refusal(transaction(put("d", "1")))).isNotNull();
@@ -93,10 +93,10 @@ class RoomTest {
     private int run(int seed) {
         SplittableRandom random = new SplittableRandom(seed);
         StoreLimits limits = new StoreLimits(4, 4 * 80);
-        Room itsRoom = new Room(limits);
+        StoreCapacity itsRoom = new StoreCapacity(limits);
         ConfigState itsState = new ConfigState();
         ArrayDeque<StampedCommand> log = new ArrayDeque<>();
-        ArrayDeque<Room.Claim> claims = new ArrayDeque<>();
+        ArrayDeque<StoreCapacity.Claim> claims = new ArrayDeque<>();
         Transaction.Stamp stamp = new Transaction.Stamp(1, 0, 0, new HistoryLimits(8, Long.MAX_VALUE, Long.MAX_VALUE));
         int refused = 0;
         long applied = 0;
@@ -155,7 +155,7 @@ class RoomTest {
         return room.refusal(transaction, state.published());
     }
 
-    private Room.Claim claim(Transaction transaction) {
+    private StoreCapacity.Claim claim(Transaction transaction) {
         return room.claim(transaction, state.published());
     }
 

@@ -50,7 +50,7 @@ final class Instance {
         this.name = name;
         this.build = build;
         this.source = source;
-        this.participant = new Participant(new Self(name, build, 0), names -> true);
+        this.participant = new Participant(new LocalInstance(name, build, 0), names -> true);
         this.view = new TrialOverlay();
         this.clear = new ClearStates(encrypted -> null);
     }
@@ -60,7 +60,7 @@ final class Instance {
         process++;
         startedAtMillis = world.now();
         pausedUntilMillis = 0;
-        participant = new Participant(new Self(name, build, world.random.nextLong()), names -> true);
+        participant = new Participant(new LocalInstance(name, build, world.random.nextLong()), names -> true);
         view = new TrialOverlay();
         clear = new ClearStates(encrypted -> null);
         tries = null;
@@ -140,10 +140,11 @@ final class Instance {
         Experiment its = tries;
         boolean isBad = its != null && its.isBadFor(this);
         if (its != null && isBad && its.nature == Experiment.Nature.HANGS) {
-            run(3_000, () -> participant.looked(world.now(), new Look(began, "does not answer", "test", false)));
+            run(3_000, () -> participant.looked(world.now(), new HealthSample(began, "does not answer", "test", false)));
         } else {
-            participant.looked(began, new Look(began, !isReady ? "is not ready" : isBad ? "fails requests" : null, "test",
-                    its != null && !its.isIdle));
+            participant.looked(began,
+                    new HealthSample(began, !isReady ? "is not ready" : isBad ? "fails requests" : null, "test",
+                            its != null && !its.isIdle));
         }
     }
 

@@ -49,7 +49,7 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
 import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.schema.ImaginedConfig;
+import io.quarkiverse.raftconfig.schema.HypotheticalConfig;
 import io.quarkiverse.raftconfig.schema.Keepers;
 import io.quarkiverse.raftconfig.schema.NextStart;
 import io.quarkiverse.raftconfig.schema.OldValues;
@@ -69,12 +69,12 @@ import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.source.Shadows;
 import io.quarkiverse.raftconfig.state.InternalNames;
 import io.quarkiverse.raftconfig.state.PublishedState;
+import io.quarkiverse.raftconfig.trial.HealthSample;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
-import io.quarkiverse.raftconfig.trial.Look;
 import io.quarkiverse.raftconfig.write.CheckedFollowersWrites;
 import io.quarkiverse.raftconfig.write.DuePlans;
 import io.quarkiverse.raftconfig.write.WriteLimits;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -134,14 +134,14 @@ public final class WiredNode {
         Keepers keepers = new Keepers(schema, reads.reads(), readers, parts,
                 new Keepers.Start(shown.now().imagined(), Set.of(), false));
         PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, profiles, parts, keepers);
-        ImaginedConfig imagined = new ImaginedConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application);
+        HypotheticalConfig imagined = new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application);
         OldValues oldValues = new OldValues(schema, uses, keepers, reads.reads(), imagined, shown::now);
         uses.startHasEnded(loop::execute);
         NextStart start = new NextStart(schema, uses, imagined, values, ConfigValidator.EMPTY);
-        ApplicationChecks checks = new ApplicationChecks(schema, uses, values, start, profile -> true, true);
+        LocalChecks checks = new LocalChecks(schema, uses, values, start, profile -> true, true);
         Usages usages = new Usages(schema, uses, oldValues, new Shadows(config, source), names);
         Build build = new Build(deployment.name(), schema.fingerprint(), profiles);
-        client = new ConfigClient(node, new WriteRules(WriteLimits.DEFAULTS, checks, encryption),
+        client = new ConfigClient(node, new WriteValidator(WriteLimits.DEFAULTS, checks, encryption),
                 new OnLoop(loop::execute), 100);
         api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), usages, values, build, parts,
                 WatchTimes.DEFAULTS,
@@ -151,7 +151,7 @@ public final class WiredNode {
                 inquiry -> new InquiryChecks(inquiry, checks, usages, profiles, true), loop::execute,
                 (delay, task) -> loop.schedule(delay.toMillis(), task));
         node.runs(new InTrials(
-                new ApplicationHere(build, uses, answers,
+                new LocalApplication(build, uses, answers,
                         () -> CompletableFuture.completedFuture(Instances.of(1, node.state().revision())), shown, parts, null),
                 schema,
                 values, config));
@@ -260,8 +260,8 @@ public final class WiredNode {
         }
     }
 
-    /** {@link ApplicationHere} without beans. In a trial it is at work, and objects if it can't read one of its properties. */
-    private record InTrials(ApplicationHere here, Schema schema, DeclaredValues values, Config config) implements Application {
+    /** {@link LocalApplication} without beans. In a trial it is at work, and objects if it can't read one of its properties. */
+    private record InTrials(LocalApplication here, Schema schema, DeclaredValues values, Config config) implements Application {
         @Override
         public Build build() {
             return here.build();
@@ -283,10 +283,11 @@ public final class WiredNode {
         }
 
         @Override
-        public CompletionStage<Look> look(long now, Phase phase) {
+        public CompletionStage<HealthSample> look(long now, Phase phase) {
             boolean isWell = schema.declarations().stream().map(Declaration::name).allMatch(name -> config
                     .getOptionalValue(name, String.class).map(it -> values.problems(name, it).isEmpty()).orElse(true));
-            return CompletableFuture.completedFuture(new Look(now, isWell ? null : "can't read a value", "its values", true));
+            return CompletableFuture
+                    .completedFuture(new HealthSample(now, isWell ? null : "can't read a value", "its values", true));
         }
     }
 }

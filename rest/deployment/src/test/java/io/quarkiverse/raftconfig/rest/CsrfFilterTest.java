@@ -16,7 +16,9 @@ import io.quarkus.builder.Version;
 import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 
-/** The application protects its forms with {@code quarkus-rest-csrf}. The API has its own protection, {@link OtherSites}. */
+/**
+ * The application protects its forms with {@code quarkus-rest-csrf}. The API has its own protection, {@link CrossSiteRequests}.
+ */
 @Tag("thorough")
 class CsrfFilterTest {
     private static final String API = "/raft-config/v1";

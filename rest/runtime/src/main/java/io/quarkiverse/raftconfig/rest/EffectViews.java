@@ -23,17 +23,17 @@ import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.schema.Usages;
 import io.quarkiverse.raftconfig.source.Shadows;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.usage.Usage;
-import io.quarkiverse.raftconfig.write.ValueRules;
+import io.quarkiverse.raftconfig.write.ApplicationChecks;
 
 /**
  * Shows which applications use a property, and when.
  *
  * @param build of the application on this node
  */
-record EffectViews(Usages usages, ValueRules values, Build build) {
+record EffectViews(Usages usages, ApplicationChecks values, Build build) {
 
     /** Stands for the new value of a secret. Otherwise a dry run would show whether a guessed value is correct. */
     private static final String UNKNOWN = "\0unknown";
@@ -74,7 +74,7 @@ record EffectViews(Usages usages, ValueRules values, Build build) {
     final class OfWrite {
         private final Map<String, @Nullable Property> written;
         private final Verdicts verdicts;
-        private @Nullable ImaginedState after;
+        private @Nullable HypotheticalState after;
 
         private OfWrite(Map<String, @Nullable Property> written, Verdicts verdicts) {
             this.written = written;
@@ -110,7 +110,7 @@ record EffectViews(Usages usages, ValueRules values, Build build) {
         }
 
         /** Most writes never need it. */
-        private ImaginedState after() {
+        private HypotheticalState after() {
             if (after == null) {
                 List<Change> changes = new ArrayList<>();
                 written.forEach((name, property) -> changes.add(new Change(name,

@@ -30,8 +30,8 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.state.ConfigTable;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
-import io.quarkiverse.raftconfig.write.ValueRules;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.ApplicationChecks;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 import io.quarkiverse.raftconfig.write.Writer;
 
 /**
@@ -57,7 +57,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
      * @throws Problem if some properties can't be stored, and the client has not asked to skip them
      * @throws LimitExceeded in the same case, if a name or value is too large
      */
-    static FileChanges of(PropertyFiles.Import file, ConfigTable now, WriteRules rules,
+    static FileChanges of(PropertyFiles.Import file, ConfigTable now, WriteValidator rules,
             Function<Change, @Nullable String> obstacle, Function<List<Change>, Set<String>> drifted) {
         FileSecrets secrets = new FileSecrets(now, rules.names());
         SortedMap<String, @Nullable String> values = secrets.withoutPlaceholders(file.values());
@@ -121,7 +121,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
     }
 
     private static FileChanges withWholeLists(List<Change> changes, List<Change> removals, Map<Change, String> refused,
-            ImportOptions options, WriteRules rules) {
+            ImportOptions options, WriteValidator rules) {
         List<Violation> reasons = new ArrayList<>();
         refused.forEach((change, problem) -> reasons.add(new Violation(Checks.printable(change.name()), problem)));
         if (!refused.isEmpty() && !options.skipsRefused()) {
@@ -142,7 +142,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
      * starting.
      */
     FileChanges withoutHalves(ConfigClient client, PropertyUses uses) {
-        ValueRules values = client.rules().values();
+        ApplicationChecks values = client.rules().values();
         Writer writer = client.writer();
         List<Change> whole = new ArrayList<>(changes);
         List<Violation> reasons = new ArrayList<>(skipped);
@@ -253,7 +253,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         if (!hasValues && !file.values().isEmpty() && !(skipped.isEmpty() && changes.isEmpty())) {
             throw new Refused(Stream.concat(
                     Stream.of(new Violation("body", "has no property with a value that can be imported. Check the file")),
-                    skipped.stream()).limit(WriteRules.IMPORT_VIOLATIONS_MAX).toList());
+                    skipped.stream()).limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList());
         }
     }
 
@@ -277,11 +277,11 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         }
     }
 
-    private static Problem notImported(Set<Change> refused, List<Violation> reasons, WriteRules rules) {
+    private static Problem notImported(Set<Change> refused, List<Violation> reasons, WriteValidator rules) {
         boolean names = refused.stream().anyMatch(it -> PropertyName.problem(it.name()) != null);
         if (!names) {
             rules.checkSizesOfImport(refused.stream());
         }
-        return Problem.notImported(names, reasons.subList(0, Math.min(reasons.size(), WriteRules.IMPORT_VIOLATIONS_MAX)));
+        return Problem.notImported(names, reasons.subList(0, Math.min(reasons.size(), WriteValidator.IMPORT_VIOLATIONS_MAX)));
     }
 }

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.name.NameRules;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.state.ConfigTable;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 
 /**
  * The secrets of an imported file. What files have in place of a secret must not overwrite the stored one.
@@ -55,7 +55,7 @@ record FileSecrets(ConfigTable now, NameRules names) {
     }
 
     /** The secrets among the names of a file that the store could have, but lacks even after {@code changes}. */
-    List<String> missing(Stream<String> inFile, List<Change> changes, WriteRules rules) {
+    List<String> missing(Stream<String> inFile, List<Change> changes, WriteValidator rules) {
         Set<String> written = changes.stream().map(Change::name).collect(Collectors.toSet());
         return inFile.filter(it -> names.isSecret(it) && now.get(it).isEmpty() && !written.contains(it)
                 && rules.canStore(it)).toList();

@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.write.ImportSource;
 import io.quarkiverse.raftconfig.write.RequiredTrials;
 import io.quarkiverse.raftconfig.write.SourceMarks;
 import io.quarkiverse.raftconfig.write.Write;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 
 /**
  * All that an import would write in one state, and what its response reports besides the changes.
@@ -45,7 +45,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
     static ImportDraft of(PropertyFiles.Import file, VisibleState state, long revision, ConfigClient client,
             PropertyUses uses, Map<String, String> rejected) {
         ImportOptions options = file.options();
-        WriteRules rules = client.rules();
+        WriteValidator rules = client.rules();
         // As in an export, so temporary values count as different only if the file changes what stays after them.
         ConfigTable table = state.lastingAt(revision);
         FileSecrets secrets = new FileSecrets(table, rules.names());
@@ -80,14 +80,14 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
     }
 
     /** For a repeated import without the properties from before, so that the whole file counts as different. */
-    static ImportDraft ofWholeFile(PropertyFiles.Import file, ConfigTable empty, WriteRules rules) {
+    static ImportDraft ofWholeFile(PropertyFiles.Import file, ConfigTable empty, WriteValidator rules) {
         return new ImportDraft(file, empty, FileChanges.of(file, empty, rules, change -> null, differences -> Set.of()),
                 List.of(), null, List.of(), List.of());
     }
 
     /** A dry run ignores that a change needs a trial, unless it is to show what is left out. */
     private static Function<Change, @Nullable String> untried(PropertyFiles.Import file, VisibleState state,
-            WriteRules rules) {
+            WriteValidator rules) {
         WriteRequest request = file.request();
         Write empty = request.write(Write.Kind.IMPORT, request.transaction(null, List.of()));
         RequiredTrials trials = new RequiredTrials(rules);
@@ -95,7 +95,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
     }
 
     /** The values of the file that the store has already, and that could be written again. */
-    private static List<Change> sameValues(PropertyFiles.Import file, FileSecrets secrets, WriteRules rules) {
+    private static List<Change> sameValues(PropertyFiles.Import file, FileSecrets secrets, WriteValidator rules) {
         return file.values().entrySet().stream().map(it -> new Change(it.getKey(), it.getValue(), Expectation.none()))
                 .filter(it -> file.options().covers(it.name()) && !secrets.isSecret(it.name())
                         && secrets.now().get(it.name()).filter(stored -> stored.value().equals(it.value())).isPresent()

@@ -24,7 +24,8 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Checks requests before Quarkus REST reads their bodies: the site ({@link OtherSites}), the caller ({@link Authentication},
+ * Checks requests before Quarkus REST reads their bodies: the site ({@link CrossSiteRequests}), the caller
+ * ({@link Authentication},
  * {@code Rights}), the method and the size of the body. Quarkus would reject unknown methods and large bodies too, but without
  * a {@link Problem}. Only requests to this API pass through here.
  */
@@ -62,7 +63,7 @@ public class RequestFilter {
      * {@link #handle} checks the rights later, because the policy may add roles.
      */
     public void authenticate(RoutingContext context) {
-        if (OtherSites.sent(context.request())) {
+        if (CrossSiteRequests.sent(context.request())) {
             reject(context, Problem.fromOtherSite());
             return;
         }
@@ -74,7 +75,7 @@ public class RequestFilter {
 
     /** Rejects the request, or passes it on. */
     public void handle(RoutingContext context, Scope scope) {
-        if (OtherSites.sent(context.request())) {
+        if (CrossSiteRequests.sent(context.request())) {
             reject(context, Problem.fromOtherSite());
             return;
         }

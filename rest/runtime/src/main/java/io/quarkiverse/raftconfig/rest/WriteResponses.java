@@ -43,7 +43,7 @@ import io.quarkiverse.raftconfig.source.Shadows;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.Proposal;
 import io.quarkiverse.raftconfig.state.VisibleState;
-import io.quarkiverse.raftconfig.write.WriteRules;
+import io.quarkiverse.raftconfig.write.WriteValidator;
 import io.quarkiverse.raftconfig.write.Written;
 import io.smallrye.mutiny.Uni;
 
@@ -55,7 +55,7 @@ final class WriteResponses {
     private final Node node;
     private final ConfigClient client;
     private final EffectViews effects;
-    private final WriteRules rules;
+    private final WriteValidator rules;
     private final NameRules names;
     private final Shadows shadows;
 

@@ -18,7 +18,6 @@ import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
 import io.quarkiverse.raftconfig.codec.MalformedException;
-import io.quarkiverse.raftconfig.follow.Below;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.FollowInput;
 import io.quarkiverse.raftconfig.follow.Frame;
@@ -27,6 +26,7 @@ import io.quarkiverse.raftconfig.follow.Packets;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.follow.Serving;
+import io.quarkiverse.raftconfig.follow.SubtreeSummary;
 import io.quarkiverse.raftconfig.follow.Ticket;
 import io.quarkiverse.raftconfig.follow.Timing;
 import io.quarkiverse.raftconfig.node.host.Alarm;
@@ -57,12 +57,12 @@ final class FeedServer implements Followers {
     private long lastQuestion;
     private Runnable onNewBuilds = () -> {
     };
-    private volatile Below below = Below.NONE;
+    private volatile SubtreeSummary below = SubtreeSummary.NONE;
     private volatile Outdated outdated = Outdated.NONE;
     private volatile boolean stopped;
     private volatile SortedSet<Build> builds = Collections.emptySortedSet();
 
-    private record Wait(long revision, SortedMap<Long, Below> followers, long deadlineMillis,
+    private record Wait(long revision, SortedMap<Long, SubtreeSummary> followers, long deadlineMillis,
             CompletableFuture<Reply.Awaited> answer) {
     }
 
@@ -166,7 +166,7 @@ final class FeedServer implements Followers {
     }
 
     @Override
-    public Below below() {
+    public SubtreeSummary below() {
         return below;
     }
 

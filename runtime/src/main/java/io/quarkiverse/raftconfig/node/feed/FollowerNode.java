@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.core.Membership;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.Role;
 import io.quarkiverse.raftconfig.core.StorageId;
+import io.quarkiverse.raftconfig.follow.FeedStatus;
 import io.quarkiverse.raftconfig.follow.FollowEffects;
 import io.quarkiverse.raftconfig.follow.FollowInput;
 import io.quarkiverse.raftconfig.follow.FollowSettings;
@@ -28,7 +29,6 @@ import io.quarkiverse.raftconfig.follow.Packets;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.follow.Serving;
-import io.quarkiverse.raftconfig.follow.Standing;
 import io.quarkiverse.raftconfig.follow.Timing;
 import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.node.Cluster;
@@ -89,7 +89,7 @@ public final class FollowerNode implements Node {
     private final long startedAtMillis;
     private @Nullable Following following;
     private @Nullable Application application;
-    private volatile @Nullable Standing standing;
+    private volatile @Nullable FeedStatus standing;
     private volatile boolean stopping;
 
     /** The ports of a follower. It closes lanes and transport when it is stopped. */
@@ -101,11 +101,11 @@ public final class FollowerNode implements Node {
         Keeper NONE = new Keeper() {
         };
 
-        default void changed(Standing now) {
+        default void changed(FeedStatus now) {
         }
 
         /** The last call. The lanes still accept tasks. */
-        default void stop(Standing last) {
+        default void stop(FeedStatus last) {
         }
     }
 
@@ -133,7 +133,7 @@ public final class FollowerNode implements Node {
      * @param addresses of the nodes to follow
      * @param host at which followers reach this node; null if it serves none
      */
-    public void start(@Nullable Standing kept, List<String> addresses, @Nullable String host, RandomGenerator random) {
+    public void start(@Nullable FeedStatus kept, List<String> addresses, @Nullable String host, RandomGenerator random) {
         loop.execute(() -> {
             if (host == null) {
                 follow(kept, FollowSettings.of(addresses, null), random);
@@ -150,7 +150,7 @@ public final class FollowerNode implements Node {
         });
     }
 
-    private void follow(@Nullable Standing kept, FollowSettings settings, RandomGenerator random) {
+    private void follow(@Nullable FeedStatus kept, FollowSettings settings, RandomGenerator random) {
         if (kept != null) {
             serving.publish(kept);
             show(kept);
@@ -170,7 +170,7 @@ public final class FollowerNode implements Node {
         }
         FollowEffects effects = its.step(loop.nowMillis(), input);
         sources.carryOut(effects);
-        Standing now = its.standing();
+        FeedStatus now = its.standing();
         if (now != null) {
             show(now);
         }
@@ -224,7 +224,7 @@ public final class FollowerNode implements Node {
         return CompletableFuture.completedFuture(Checked.BY_NOBODY);
     }
 
-    private void show(Standing now) {
+    private void show(FeedStatus now) {
         boolean isFirst = standing == null;
         PublishedState before = state();
         PublishedState state = now.state();
@@ -243,13 +243,13 @@ public final class FollowerNode implements Node {
     }
 
     /** Whether a member has confirmed lately that this is the current state. */
-    private boolean isCurrent(Standing its) {
+    private boolean isCurrent(FeedStatus its) {
         return loop.nowMillis() - its.confirmedAtMillis() <= Timing.AGE_MILLIS_MAX;
     }
 
     @Override
     public long ageMillis() {
-        Standing now = standing;
+        FeedStatus now = standing;
         return Math.max(0, loop.nowMillis() - (now == null ? startedAtMillis : now.confirmedAtMillis()));
     }
 
@@ -292,7 +292,7 @@ public final class FollowerNode implements Node {
 
     @Override
     public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<Verdicts> verdicts) {
-        Standing now = standing;
+        FeedStatus now = standing;
         if (!(command instanceof StampedCommand write)) {
             return failed(RequestFailure.CONFLICT, "this node is a follower: send the request to a member");
         } else if (now == null) {
@@ -352,7 +352,7 @@ public final class FollowerNode implements Node {
 
     @Override
     public PublishedState state() {
-        Standing now = standing;
+        FeedStatus now = standing;
         return now == null ? EMPTY : now.state();
     }
 
@@ -383,7 +383,7 @@ public final class FollowerNode implements Node {
 
     @Override
     public NodeStatus status() {
-        Standing now = standing;
+        FeedStatus now = standing;
         PublishedState state = state();
         ClusterId cluster = now == null ? null : now.cluster();
         Identity identity = new Identity(unaffiliated.nodeId(), unaffiliated.storageId(), cluster);
@@ -421,7 +421,7 @@ public final class FollowerNode implements Node {
             server.stop();
             questions.stop(STOPPED);
             waits.endAll(STOPPED);
-            Standing last = standing;
+            FeedStatus last = standing;
             if (last != null && following != null) {
                 ports.keeper().stop(last);
             }

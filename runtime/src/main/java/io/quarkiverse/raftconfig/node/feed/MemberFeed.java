@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.core.ClusterId;
 import io.quarkiverse.raftconfig.core.Role;
+import io.quarkiverse.raftconfig.follow.FeedStatus;
 import io.quarkiverse.raftconfig.follow.FollowInput;
 import io.quarkiverse.raftconfig.follow.Place;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.follow.Serving;
-import io.quarkiverse.raftconfig.follow.Standing;
 import io.quarkiverse.raftconfig.follow.Timing;
 import io.quarkiverse.raftconfig.follow.Verdicts;
 import io.quarkiverse.raftconfig.node.RaftNode;
@@ -100,7 +100,7 @@ public final class MemberFeed {
         }
         if (cluster != null && status.hasState()) {
             PublishedState state = node.state();
-            serving.publish(new Standing(cluster, state, confirmedAtMillis, List.of(), formerClusters(state, cluster)));
+            serving.publish(new FeedStatus(cluster, state, confirmedAtMillis, List.of(), formerClusters(state, cluster)));
         }
         boolean hasOthers = status.role() == Role.LEADER && status.reachableVoters() > 1;
         int limitNow = hasOthers ? Math.min(OF_LEADER_MAX, followersMax) : followersMax;

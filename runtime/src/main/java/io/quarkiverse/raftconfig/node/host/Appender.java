@@ -28,8 +28,8 @@ import io.quarkiverse.raftconfig.state.HistoryLimits;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.Plans;
 import io.quarkiverse.raftconfig.state.PublishedState;
-import io.quarkiverse.raftconfig.state.Room;
 import io.quarkiverse.raftconfig.state.StampedCommand;
+import io.quarkiverse.raftconfig.state.StoreCapacity;
 import io.quarkiverse.raftconfig.state.Transaction;
 
 /**
@@ -55,7 +55,7 @@ public final class Appender {
     private final FirstLevelClock firstLevelClock;
     private final NodeSettings settings;
     private final ConfigState state;
-    private final Room room;
+    private final StoreCapacity room;
     private long termOfClaims;
     private long termPassed;
     private final List<Input.Proposal> proposed = new ArrayList<>();
@@ -75,7 +75,7 @@ public final class Appender {
     }
 
     /** @param answer null if another node has appended it */
-    private record Appended(@Nullable CompletableFuture<AppliedCommand> answer, Room.Claim claim) {
+    private record Appended(@Nullable CompletableFuture<AppliedCommand> answer, StoreCapacity.Claim claim) {
     }
 
     public Appender(CoreHost host, Loop loop, Deadlines deadlines, NodeSettings settings, ConfigState state) {
@@ -86,7 +86,7 @@ public final class Appender {
         this.firstLevelClock = new FirstLevelClock(loop::wallClockMillis, loop::nowMillis);
         this.settings = settings;
         this.state = state;
-        this.room = new Room(settings.limits());
+        this.room = new StoreCapacity(settings.limits());
     }
 
     /**
@@ -114,7 +114,7 @@ public final class Appender {
         if (full != null) {
             return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.STORE_FULL, full));
         }
-        Room.Claim claim = room.claim(stamped, now);
+        StoreCapacity.Claim claim = room.claim(stamped, now);
         CompletableFuture<AppliedCommand> applied = new CompletableFuture<>();
         Appended entry = new Appended(applied, claim);
         open.add(applied, deadlineMillis, "the leader did not know in time what became of the write",
@@ -199,7 +199,7 @@ public final class Appender {
     private void claimForLog() {
         appended.replaceAll((position, entry) -> {
             room.release(entry.claim);
-            return new Appended(entry.answer, Room.Claim.NONE);
+            return new Appended(entry.answer, StoreCapacity.Claim.NONE);
         });
         long newestMillis = state.published().timeMillis();
         for (Entry entry : host.core().entriesAfter(state.published().lastApplied())) {

@@ -13,8 +13,8 @@ import io.quarkiverse.raftconfig.follow.Instances;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.ports.RejectedValues;
+import io.quarkiverse.raftconfig.trial.HealthSample;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
-import io.quarkiverse.raftconfig.trial.Look;
 
 /** The application on this node. */
 public interface Application {
@@ -53,8 +53,8 @@ public interface Application {
      *
      * @param now when it begins
      */
-    default CompletionStage<Look> look(long now, Phase phase) {
-        return CompletableFuture.completedFuture(new Look(now, "can't try values", "", false));
+    default CompletionStage<HealthSample> look(long now, Phase phase) {
+        return CompletableFuture.completedFuture(new HealthSample(now, "can't try values", "", false));
     }
 
     /**

@@ -7,12 +7,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-import io.quarkiverse.raftconfig.follow.Below;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Frame;
 import io.quarkiverse.raftconfig.follow.Outdated;
 import io.quarkiverse.raftconfig.follow.Question;
 import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.follow.SubtreeSummary;
 
 /** Nodes that follow. Its methods can be called from any thread. */
 public interface Followers extends ParticipantHost.Below {
@@ -20,8 +20,8 @@ public interface Followers extends ParticipantHost.Below {
     };
 
     /** How many follow this node, directly or through others, and the lowest revision among them. */
-    default Below below() {
-        return Below.NONE;
+    default SubtreeSummary below() {
+        return SubtreeSummary.NONE;
     }
 
     /** Those of them that use older values until they restart. Followers with an earlier version don't report that. */

@@ -10,9 +10,9 @@ import io.quarkiverse.raftconfig.follow.Frame;
 import io.quarkiverse.raftconfig.follow.Frame.Step;
 import io.quarkiverse.raftconfig.follow.Tally;
 import io.quarkiverse.raftconfig.ports.Loop;
-import io.quarkiverse.raftconfig.trial.Look;
+import io.quarkiverse.raftconfig.trial.HealthSample;
+import io.quarkiverse.raftconfig.trial.LocalInstance;
 import io.quarkiverse.raftconfig.trial.Participant;
-import io.quarkiverse.raftconfig.trial.Self;
 
 /**
  * Carries out what {@link Participant} decides: lets the application of this node try values and look at itself. Thread-safe.
@@ -55,7 +55,7 @@ public final class ParticipantHost {
 
     public synchronized void runs(Application its) {
         application = its;
-        participant = new Participant(new Self(node, its.build(), number), its::declares);
+        participant = new Participant(new LocalInstance(node, its.build(), number), its::declares);
     }
 
     /** Handles a sign from above, and passes it on. Returns the answer. */
@@ -132,11 +132,11 @@ public final class ParticipantHost {
         if (application != null && !isLooking) {
             isLooking = true;
             application.look(now, present.phase()).whenComplete((look, failure) -> looked(present, failure == null ? look
-                    : new Look(now, "can't look at itself: " + failure.getClass().getName(), "", false)));
+                    : new HealthSample(now, "can't look at itself: " + failure.getClass().getName(), "", false)));
         }
     }
 
-    private synchronized void looked(Participant present, Look look) {
+    private synchronized void looked(Participant present, HealthSample look) {
         isLooking = false;
         present.looked(loop.nowMillis(), look);
     }

@@ -22,8 +22,8 @@ import io.quarkiverse.raftconfig.ports.Loop;
 import io.quarkiverse.raftconfig.state.Transaction;
 import io.quarkiverse.raftconfig.trial.Conductor.Reason;
 import io.quarkiverse.raftconfig.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.trial.HealthSample;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
-import io.quarkiverse.raftconfig.trial.Look;
 
 /** A trial ends in one way, whenever its caller takes it back. */
 class ConductedTrialTest {
@@ -117,8 +117,8 @@ class ConductedTrialTest {
         }
 
         @Override
-        public CompletionStage<Look> look(long now, Phase phase) {
-            return CompletableFuture.completedFuture(new Look(now, null, "nothing", false));
+        public CompletionStage<HealthSample> look(long now, Phase phase) {
+            return CompletableFuture.completedFuture(new HealthSample(now, null, "nothing", false));
         }
     }
 

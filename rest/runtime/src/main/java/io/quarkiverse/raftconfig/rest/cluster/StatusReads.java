@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.RaftSettings;
 import io.quarkiverse.raftconfig.core.ReplicaId;
 import io.quarkiverse.raftconfig.core.Role;
-import io.quarkiverse.raftconfig.follow.Below;
+import io.quarkiverse.raftconfig.follow.SubtreeSummary;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.ports.Degradation;
 import io.quarkiverse.raftconfig.ports.NodeStatus;
@@ -128,7 +128,7 @@ public final class StatusReads {
         if (status.role() == Role.OBSERVER) {
             view.put("ageMillis", node.ageMillis());
         }
-        Below followers = node.followers().below();
+        SubtreeSummary followers = node.followers().below();
         view.putObject("followers").put("count", followers.followers())
                 .put("lowestRevision", followers.followers() == 0 ? null : followers.lowestRevision())
                 .put("restartPending", node.followers().outdated().instances());

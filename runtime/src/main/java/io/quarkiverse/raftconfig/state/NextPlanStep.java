@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
  * @param kind of the planned changes that it makes; null if it only removes plans or shortens them
  * @param droppedBecause why it removes plans in place of making them; null if it does not
  */
-public record Due(PlannedChange.@Nullable Kind kind, Transaction transaction, @Nullable String droppedBecause) {
+public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transaction, @Nullable String droppedBecause) {
 
     /** The most plans that one transaction removes because their properties have changed. */
     private static final int CHANGES_MAX = 60;
@@ -44,9 +44,9 @@ public record Due(PlannedChange.@Nullable Kind kind, Transaction transaction, @N
      *
      * @param without as for {@link #next}
      */
-    static @Nullable Due in(PublishedState state, Clocks now, Set<String> without) {
+    static @Nullable NextPlanStep in(PublishedState state, Clocks now, Set<String> without) {
         List<Plan> plans = Plans.stored(state).filter(it -> !without.contains(it.stored())).toList();
-        Due obsolete = obsolete(state, without);
+        NextPlanStep obsolete = obsolete(state, without);
         if (obsolete != null) {
             return obsolete;
         }
@@ -65,14 +65,14 @@ public record Due(PlannedChange.@Nullable Kind kind, Transaction transaction, @N
         var made = new Transaction(first.change().by(), Plans.comment(first.change()), null, changes);
         // The property may have been there in between. For former plans, only the revision of the whole store excludes that.
         boolean expectsAbsence = together.stream().anyMatch(it -> it.former() != null && it.former().expectsAbsence());
-        return new Due(first.change().kind(), expectsAbsence ? made.expecting(state.revision()) : made, null);
+        return new NextPlanStep(first.change().kind(), expectsAbsence ? made.expecting(state.revision()) : made, null);
     }
 
     /** Removes plans that were cancelled by a change of their property; null if there are none. Needs no values. */
-    public static @Nullable Due obsolete(PublishedState state, Set<String> without) {
+    public static @Nullable NextPlanStep obsolete(PublishedState state, Set<String> without) {
         List<Change> removals = Plans.stored(state).filter(it -> !without.contains(it.stored()) && !it.holds(state))
                 .limit(CHANGES_MAX).map(Plans::done).toList();
-        return removals.isEmpty() ? null : new Due(null, new Transaction("", null, null, removals), null);
+        return removals.isEmpty() ? null : new NextPlanStep(null, new Transaction("", null, null, removals), null);
     }
 
     private static List<Change> made(Plan plan, @Nullable Property property) {
@@ -89,7 +89,7 @@ public record Due(PlannedChange.@Nullable Kind kind, Transaction transaction, @N
      *
      * @param revision the one after the stop
      */
-    static @Nullable Due afterStop(PublishedState state, Clocks now, long revision) {
+    static @Nullable NextPlanStep afterStop(PublishedState state, Clocks now, long revision) {
         List<Plan> plans = Plans.stored(state).filter(it -> it.change().revision() <= revision && it.holds(state)).toList();
         List<Plan> missed = firstTogether(plans, it -> it.change().until() != null && it.change().until().isBefore(now.wall()));
         if (!missed.isEmpty()) {
@@ -100,7 +100,7 @@ public record Due(PlannedChange.@Nullable Kind kind, Transaction transaction, @N
             return null;
         }
         PlannedChange first = durations.get(0).change();
-        return new Due(null, new Transaction(first.by(), first.comment(), null, durations.stream()
+        return new NextPlanStep(null, new Transaction(first.by(), first.comment(), null, durations.stream()
                 .flatMap(it -> Stream.of(Plans.done(it), new Change(it.shortened(now), it.value(), Expectation.none())))
                 .toList()), null);
     }
@@ -111,17 +111,17 @@ public record Due(PlannedChange.@Nullable Kind kind, Transaction transaction, @N
         return all.stream().filter(it -> it.change().revision() == all.get(0).change().revision()).toList();
     }
 
-    private static Due dropping(List<Plan> missed) {
-        return new Due(null,
+    private static NextPlanStep dropping(List<Plan> missed) {
+        return new NextPlanStep(null,
                 new Transaction("", null, null, missed.stream().map(Plans::done).toList()),
                 null).dropped(TOO_LATE);
     }
 
     /** Only removes the plans that this one makes. The history keeps the {@code reason}, and no author. */
-    public Due dropped(String reason) {
+    public NextPlanStep dropped(String reason) {
         List<Change> removals = transaction.changes().stream().filter(it -> it.value() == null && Plans.isPlan(it.name()))
                 .toList();
-        return new Due(null, new Transaction("", PlanEvent.commentFor(reason), null, removals), reason);
+        return new NextPlanStep(null, new Transaction("", PlanEvent.commentFor(reason), null, removals), reason);
     }
 
     /** Of the properties. */

@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.name.PropertyName;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 
 /** SmallRye Config must be able to build a mapping of Quarkus or of an extension, and the rules of that extension must hold. */
-record PlatformNeed(ConfigClass mapping, Causes causes, Readers readers, ImaginedConfig config) implements Need {
+record PlatformCheck(ConfigClass mapping, AffectedNames causes, Readers readers,
+        HypotheticalConfig config) implements StartupCheck {
 
     @Override
     public boolean combinesValues() {
@@ -20,7 +21,7 @@ record PlatformNeed(ConfigClass mapping, Causes causes, Readers readers, Imagine
     }
 
     @Override
-    public List<Violation> problems(ImaginedState state, boolean quick) {
+    public List<Violation> problems(HypotheticalState state, boolean quick) {
         String expected = config.showing(state, this::expected);
         if (expected == null) {
             return List.of();

@@ -12,14 +12,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
 /** SmallRye Config must be able to build mappings of the application, with their constraints, and without unknown names. */
-record MappingNeed(MappingGroup group, Causes causes, Schema schema, ImaginedConfig config, ConfigValidator validator)
+record MappingCheck(MappingGroup group, AffectedNames causes, Schema schema, HypotheticalConfig config,
+        ConfigValidator validator)
         implements
-            Need {
+            StartupCheck {
 
     /** SmallRye Config needs four times as long for twice as many elements of a list or map. */
     private static final int NAMES_AT_ONCE = 300;
@@ -35,7 +36,7 @@ record MappingNeed(MappingGroup group, Causes causes, Schema schema, ImaginedCon
     }
 
     @Override
-    public List<Violation> problems(ImaginedState state, boolean quick) {
+    public List<Violation> problems(HypotheticalState state, boolean quick) {
         return config.showing(state, () -> {
             Set<String> names = quick && !causes.areIndirectBelow(group.prefix())
                     ? listed(state, causes.names())
@@ -46,7 +47,7 @@ record MappingNeed(MappingGroup group, Causes causes, Schema schema, ImaginedCon
     }
 
     /** What a write of {@code written} can break. As in the config source, names of other builds are left out. */
-    private Set<String> listed(ImaginedState state, Set<String> written) {
+    private Set<String> listed(HypotheticalState state, Set<String> written) {
         Set<String> names = config.listed(group.prefix(), state, schema.partsConcerned(written));
         names.removeIf(it -> group.rejectsUnknown() && !schema.notMappedBy(it).isEmpty());
         return names;
@@ -56,7 +57,7 @@ record MappingNeed(MappingGroup group, Causes causes, Schema schema, ImaginedCon
      * Splits {@code names} into batches of whole elements. Each batch also has the names that the mappings can require, and
      * all elements that a constraint checks together.
      */
-    private List<Set<String>> inBatches(Set<String> names, ImaginedState state) {
+    private List<Set<String>> inBatches(Set<String> names, HypotheticalState state) {
         if (names.size() <= NAMES_AT_ONCE) {
             return List.of(names);
         }

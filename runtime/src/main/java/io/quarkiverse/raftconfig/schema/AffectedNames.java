@@ -14,14 +14,14 @@ import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 
 /** The names that the application reads and that a write concerns, each with the written name that is the cause. */
-final class Causes {
+final class AffectedNames {
 
     private final NavigableMap<String, String> written = new TreeMap<>();
     private final Set<String> indirect = new TreeSet<>();
     private final Set<String> removed = new HashSet<>();
     private final Set<String> revealed = new TreeSet<>();
 
-    Causes(List<Change> changes, Readers readers) {
+    AffectedNames(List<Change> changes, Readers readers) {
         for (Change change : changes) {
             String name = Name.of(change.name()).withoutProfile();
             written.put(name, change.name());

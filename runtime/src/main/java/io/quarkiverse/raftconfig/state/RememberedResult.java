@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * A state may have more than a hundred thousand of these, and few are ever used. So fingerprint and outcome are stored as
  * bytes, which need less than half the memory of objects.
  */
-final class Remembered {
+final class RememberedResult {
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
 
     final Key key;
@@ -45,7 +45,7 @@ final class Remembered {
      * @param atMillis the log's time at the entry, which decides when the key expires
      * @param shownMillis the time that the changes of the entry show
      */
-    Remembered(Key key, long index, long atMillis, long shownMillis, String fingerprint, Memory memory) {
+    RememberedResult(Key key, long index, long atMillis, long shownMillis, String fingerprint, Memory memory) {
         this.key = key;
         this.index = index;
         this.atMillis = atMillis;
@@ -82,7 +82,7 @@ final class Remembered {
         out.string(HexFormat.of().formatHex(fingerprint)).plain(memory);
     }
 
-    static Remembered readFrom(StateReader in, boolean withShownTimes) {
+    static RememberedResult readFrom(StateReader in, boolean withShownTimes) {
         Key key = new Key(in.string(), in.string());
         long index = in.place();
         long atMillis = in.number();
@@ -91,6 +91,6 @@ final class Remembered {
         if (!FINGERPRINT.matcher(fingerprint).matches()) {
             throw new MalformedStateException("a fingerprint is not a SHA-256 in hexadecimal");
         }
-        return new Remembered(key, index, atMillis, shownMillis, fingerprint, MemoryCodec.read(in));
+        return new RememberedResult(key, index, atMillis, shownMillis, fingerprint, MemoryCodec.read(in));
     }
 }

@@ -16,8 +16,8 @@ import io.quarkiverse.raftconfig.node.trial.Application;
 import io.quarkiverse.raftconfig.ports.RejectedValues;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.source.LiveParts;
+import io.quarkiverse.raftconfig.trial.HealthSample;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
-import io.quarkiverse.raftconfig.trial.Look;
 
 /**
  * The application on this node, which other nodes ask before they write.
@@ -26,8 +26,8 @@ import io.quarkiverse.raftconfig.trial.Look;
  * @param conditions as {@link #condition}
  * @param judgement null if the application does not see new values
  */
-record ApplicationHere(Build build, PropertyUses uses, InquiryAnswers answers, Supplier<CompletionStage<Instances>> conditions,
-        ShownState state, LiveParts parts, @Nullable SelfJudgement judgement) implements Application {
+record LocalApplication(Build build, PropertyUses uses, InquiryAnswers answers, Supplier<CompletionStage<Instances>> conditions,
+        ShownState state, LiveParts parts, @Nullable TrialHealthMonitor judgement) implements Application {
     @Override
     public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
         return answers.answer(inquiry, timeoutMillis);
@@ -49,7 +49,7 @@ record ApplicationHere(Build build, PropertyUses uses, InquiryAnswers answers, S
     }
 
     @Override
-    public CompletionStage<Look> look(long now, Phase phase) {
+    public CompletionStage<HealthSample> look(long now, Phase phase) {
         return judgement == null ? Application.super.look(now, phase) : judgement.look(now, phase);
     }
 

@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.source.OwnProperties;
 import io.quarkiverse.raftconfig.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.source.ResolvedSource;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.ConfigValue;
@@ -34,7 +34,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
  * The configuration that a start would have with other stored values: all other sources, interceptors and converters are those
  * of the running application. Thread-safe.
  */
-public final class ImaginedConfig {
+public final class HypotheticalConfig {
 
     private static final int ORDINAL_OF_DEFAULTS = Integer.MIN_VALUE;
 
@@ -49,7 +49,7 @@ public final class ImaginedConfig {
     private volatile @Nullable NavigableSet<String> deployed;
 
     /** @param config of the application. It has {@code source} and {@code listing}, and was built by {@code recipe} */
-    public ImaginedConfig(Schema schema, SmallRyeConfig config, RaftConfigSource source, ReadsInterceptor listing,
+    public HypotheticalConfig(Schema schema, SmallRyeConfig config, RaftConfigSource source, ReadsInterceptor listing,
             ConfigRecipe recipe, ClassLoader application) {
         this.schema = schema;
         this.config = config;
@@ -79,7 +79,7 @@ public final class ImaginedConfig {
     }
 
     /** {@code changes}, and a removal of each element of a shared list that they hide or reveal. */
-    List<Change> withReplacedLists(List<Change> changes, ImaginedState before, ImaginedState after) {
+    List<Change> withReplacedLists(List<Change> changes, HypotheticalState before, HypotheticalState after) {
         OwnProperties own = source.own();
         return own == null ? changes
                 : Stream.concat(own.hiddenInOne(before, after, changes.stream().map(Change::name).toList()).stream()
@@ -87,7 +87,7 @@ public final class ImaginedConfig {
     }
 
     /** Calls {@code reader} on this thread while the configuration has the stored values of {@code state}. */
-    <T> T showing(ImaginedState state, Supplier<T> reader) {
+    <T> T showing(HypotheticalState state, Supplier<T> reader) {
         return source.showing(state, () -> SecretKeys.doUnlocked(reader));
     }
 
@@ -140,7 +140,7 @@ public final class ImaginedConfig {
      *
      * @param state that is shown
      */
-    NavigableSet<String> listed(String prefix, ImaginedState state, Set<String> parts) {
+    NavigableSet<String> listed(String prefix, HypotheticalState state, Set<String> parts) {
         NavigableSet<String> stored = state.properties().navigableKeySet();
         NavigableSet<String> forProfiles = stored.subSet("%", true, "&", false).stream()
                 .map(it -> Name.of(it).withoutProfile()).collect(Collectors.toCollection(TreeSet::new));

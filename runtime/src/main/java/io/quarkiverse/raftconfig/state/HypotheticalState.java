@@ -21,14 +21,14 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
  *
  * @param revision of the last of these changes
  */
-public record ImaginedState(TreePMap<String, Property> properties, long revision) implements ApplicationState {
+public record HypotheticalState(TreePMap<String, Property> properties, long revision) implements ApplicationState {
     @Override
     public @Nullable Property find(String name) {
         return properties.get(name);
     }
 
     /** After one more revision. It is the latest one, which decides between the two forms of a list. */
-    public ImaginedState after(List<Change> changes) {
+    public HypotheticalState after(List<Change> changes) {
         long next = revision + 1;
         TreePMap<String, Property> changed = properties;
         for (Change change : changes) {
@@ -36,16 +36,16 @@ public record ImaginedState(TreePMap<String, Property> properties, long revision
             changed = change.value() == null ? changed.minus(name)
                     : changed.plus(name, new Property(name, change.value(), next, next, 1, "", Instant.EPOCH, null));
         }
-        return new ImaginedState(changed, next);
+        return new HypotheticalState(changed, next);
     }
 
     /** The names, with their profiles, whose properties are not the same in one of {@code others}. */
-    public Set<String> differences(Stream<ImaginedState> others) {
+    public Set<String> differences(Stream<HypotheticalState> others) {
         // By identity: to compare states would take long.
         Set<Map<String, Property>> compared = Collections.newSetFromMap(new IdentityHashMap<>());
         compared.add(properties);
         Set<String> names = new HashSet<>();
-        others.map(ImaginedState::properties).filter(compared::add).forEach(other -> {
+        others.map(HypotheticalState::properties).filter(compared::add).forEach(other -> {
             properties.values().stream().filter(it -> !it.equals(other.get(it.name()))).forEach(it -> names.add(it.name()));
             other.keySet().stream().filter(name -> !properties.containsKey(name)).forEach(names::add);
         });
@@ -53,14 +53,14 @@ public record ImaginedState(TreePMap<String, Property> properties, long revision
     }
 
     /** With the property called {@code name} as {@code other} has it. */
-    public ImaginedState with(String name, ImaginedState other) {
+    public HypotheticalState with(String name, HypotheticalState other) {
         Property property = other.find(name);
-        return new ImaginedState(property == null ? properties.minus(name) : properties.plus(name, property), revision);
+        return new HypotheticalState(property == null ? properties.minus(name) : properties.plus(name, property), revision);
     }
 
     /** Without values. */
     @Override
     public String toString() {
-        return "ImaginedState[revision " + revision + "]";
+        return "HypotheticalState[revision " + revision + "]";
     }
 }

@@ -13,12 +13,12 @@ import io.vertx.core.net.HostAndPort;
  * Detects changes that a page of another site sends through a user's browser. The browser adds the cookies or the password of
  * the user, so that such a request looks like one of the user. Programs other than browsers don't send these headers.
  */
-final class OtherSites {
+final class CrossSiteRequests {
     private static final Set<HttpMethod> READS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
     /** What a browser sends for pages of this server, and for what the user entered. */
     private static final Set<String> TRUSTED = Set.of("same-origin", "none");
 
-    private OtherSites() {
+    private CrossSiteRequests() {
     }
 
     /** Whether the request would change something, and comes from a site that the application does not allow. */

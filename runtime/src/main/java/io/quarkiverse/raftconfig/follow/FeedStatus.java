@@ -13,9 +13,9 @@ import io.quarkiverse.raftconfig.state.PublishedState;
  * @param path as in {@link Frame.Alive}: empty for a member
  * @param formerClusters as in {@link Frame.Alive}
  */
-public record Standing(ClusterId cluster, PublishedState state, long confirmedAtMillis, List<Long> path,
+public record FeedStatus(ClusterId cluster, PublishedState state, long confirmedAtMillis, List<Long> path,
         List<ClusterId> formerClusters) {
-    public Standing {
+    public FeedStatus {
         path = List.copyOf(path);
         formerClusters = List.copyOf(formerClusters);
     }

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
  * The effect of a write is not known before: its conditions may fail, or its entry may be replaced. So each write claims the
  * most by which it can enlarge the state, whatever happens to the writes before it. Not thread-safe.
  */
-public final class Room {
+public final class StoreCapacity {
 
     private final StoreLimits limits;
     private final Map<String, UnderWay> underWay = new HashMap<>();
@@ -59,7 +59,7 @@ public final class Room {
         }
     }
 
-    public Room(StoreLimits limits) {
+    public StoreCapacity(StoreLimits limits) {
         this.limits = limits;
     }
 

@@ -21,16 +21,16 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.state.Transaction.Compare;
 
 /** The code of each {@link Rule}: the short ones are here, the others have a class. */
-final class Rules {
+final class RuleChecks {
     /** A stored plan has four digits for the year. */
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
-    private final WriteRules allowed;
+    private final WriteValidator allowed;
     private final RequiredTrials trials;
     private final RequiredApprovals approvals;
     private final StartAfterWrite nextStart;
 
-    Rules(WriteRules allowed) {
+    RuleChecks(WriteValidator allowed) {
         this.allowed = allowed;
         this.trials = new RequiredTrials(allowed);
         this.approvals = new RequiredApprovals(allowed.names());

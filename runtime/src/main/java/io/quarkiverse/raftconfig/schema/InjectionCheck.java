@@ -7,11 +7,11 @@ import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.name.PropertyName;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.smallrye.config.inject.ConfigProducerUtil;
 
 /** SmallRye Config must be able to inject a {@code @ConfigProperty}: for a list or map, with all its keys and elements. */
-record InjectionNeed(Declaration point, Causes causes, ImaginedConfig config) implements Need {
+record InjectionCheck(Declaration point, AffectedNames causes, HypotheticalConfig config) implements StartupCheck {
 
     @Override
     public boolean combinesValues() {
@@ -24,13 +24,13 @@ record InjectionNeed(Declaration point, Causes causes, ImaginedConfig config) im
     }
 
     @Override
-    public List<Violation> problems(ImaginedState state, boolean quick) {
+    public List<Violation> problems(HypotheticalState state, boolean quick) {
         return config.showing(state, () -> {
             Set<String> names = names(state, quick);
             boolean isMissing = point.defaultValue() == null && names.stream().noneMatch(this::hasValue)
                     && !hasValue(point.name());
             if (isMissing) {
-                return point.required() ? List.of(Need.missing(point.name(), point.declaredBy(), "")) : List.of();
+                return point.required() ? List.of(StartupCheck.missing(point.name(), point.declaredBy(), "")) : List.of();
             }
             return canBeInjected(names) ? List.of()
                     : List.of(causes.violation(causes.below(point.name()).findFirst().orElse(point.name()),
@@ -39,7 +39,7 @@ record InjectionNeed(Declaration point, Causes causes, ImaginedConfig config) im
         });
     }
 
-    private Set<String> names(ImaginedState state, boolean quick) {
+    private Set<String> names(HypotheticalState state, boolean quick) {
         if (!point.type().hasSeveral()) {
             return Set.of();
         }

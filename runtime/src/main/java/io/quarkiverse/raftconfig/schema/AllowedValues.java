@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the allowed values of a type. */
-record Allowed(ClassLoader application) {
+record AllowedValues(ClassLoader application) {
     private static final int CONSTANTS_MAX = 50;
 
     String of(Declaration declaration) {

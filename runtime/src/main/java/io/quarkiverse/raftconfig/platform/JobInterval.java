@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *    x------------+---------------------x    a longer one
  * </pre>
  */
-final class Rhythm {
+final class JobInterval {
 
     private final Instant first;
     private @Nullable Instant last;
@@ -26,7 +26,7 @@ final class Rhythm {
     private boolean hasBegun;
 
     /** @param first when the job would run first if it were not off: the start of the application, and its delay */
-    Rhythm(Instant first) {
+    JobInterval(Instant first) {
         this.first = first;
     }
 

@@ -4,12 +4,12 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.name.PropertyName;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.smallrye.config.ConfigValue;
 
 /** A declared property that gets its value from a written name must have a valid one. */
-record ReaderNeed(String reader, Causes causes, References.Inputs inputs, Schema schema, DeclaredValues values,
-        ImaginedConfig config) implements Need {
+record ReaderCheck(String reader, AffectedNames causes, References.Inputs inputs, Schema schema, DeclaredValues values,
+        HypotheticalConfig config) implements StartupCheck {
 
     @Override
     public boolean combinesValues() {
@@ -17,12 +17,12 @@ record ReaderNeed(String reader, Causes causes, References.Inputs inputs, Schema
     }
 
     @Override
-    public List<Violation> problems(ImaginedState state, boolean quick) {
+    public List<Violation> problems(HypotheticalState state, boolean quick) {
         ConfigValue value = config.showing(state, () -> config.value(reader));
         if (value.hasProblems()) {
             // The default of an injection point does not replace an expression that refers to nothing.
             return schema.declarationsOf(reader).stream().filter(it -> !it.mapped() && !it.optional())
-                    .map(it -> Need.missing(reader, it.declaredBy(), "")).toList();
+                    .map(it -> StartupCheck.missing(reader, it.declaredBy(), "")).toList();
         }
         List<String> problems = value.getValue() == null ? List.of() : values.problemsWhereDeclared(reader, value.getValue());
         String shown = PropertyName.printable(reader);

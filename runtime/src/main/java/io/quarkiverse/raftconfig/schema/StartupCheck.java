@@ -4,10 +4,10 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.name.PropertyName;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 
 /** Something that the application needs to start, and that a write concerns. */
-interface Need {
+interface StartupCheck {
 
     /**
      * What is wrong with it in {@code state}, without values; empty if nothing is. May block.
@@ -15,7 +15,7 @@ interface Need {
      * @param quick whether to leave out the elements of lists and maps that the write does not concern. Then a problem may be
      *        one that is not there
      */
-    List<Violation> problems(ImaginedState state, boolean quick);
+    List<Violation> problems(HypotheticalState state, boolean quick);
 
     /** Whether {@code quick} makes a difference to {@link #problems}. */
     default boolean hasQuickCheck() {

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 
 /** Which values the application could use. From any thread. No text has a value. */
 @FunctionalInterface
-public interface ValueRules {
+public interface ApplicationChecks {
     /** Of a node whose application does not run yet. */
-    ValueRules NONE = (name, value) -> List.of();
+    ApplicationChecks NONE = (name, value) -> List.of();
 
     /** What is wrong with {@code value} for {@code name}, and what is allowed; empty if nothing is. */
     List<String> problems(String name, String value);
@@ -50,7 +50,7 @@ public interface ValueRules {
      * What would keep the application from starting after {@code changes}; empty if it could start, or can't start now either.
      * May block.
      */
-    default List<Violation> problemsOfNextStart(List<Change> changes, ImaginedState before) {
+    default List<Violation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
         return List.of();
     }
 

@@ -9,8 +9,8 @@ import io.quarkiverse.raftconfig.state.PublishedState;
  * @param hash of the properties
  * @param newestKey the index of the newest idempotency key in the state; 0 for none
  */
-public record Known(long revision, long hash, long newestKey) {
-    static Known of(PublishedState state) {
-        return new Known(state.revision(), state.propertiesHash(), state.newestKey());
+public record ResumePoint(long revision, long hash, long newestKey) {
+    static ResumePoint of(PublishedState state) {
+        return new ResumePoint(state.revision(), state.propertiesHash(), state.newestKey());
     }
 }

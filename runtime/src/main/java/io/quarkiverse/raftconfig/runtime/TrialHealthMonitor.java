@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.node.NodeThreads;
 import io.quarkiverse.raftconfig.source.LiveValues;
+import io.quarkiverse.raftconfig.trial.HealthSample;
 import io.quarkiverse.raftconfig.trial.Judge;
 import io.quarkiverse.raftconfig.trial.Judge.Phase;
-import io.quarkiverse.raftconfig.trial.Look;
 import io.quarkus.arc.Arc;
 
 /**
  * During a trial, finds out from inside whether the application is well. It has a thread of its own, which exists only then: an
  * application that hangs may have no other one left.
  */
-final class SelfJudgement {
+final class TrialHealthMonitor {
     private static final long LOOK_SECONDS_MAX = 3;
     private static final long THREAD_SECONDS = 10;
 
@@ -32,12 +32,12 @@ final class SelfJudgement {
             new SynchronousQueue<>(), task -> NodeThreads.daemon("raft-config-trial", task));
     private final List<Judge> always;
 
-    SelfJudgement(LiveValues values) {
+    TrialHealthMonitor(LiveValues values) {
         this.always = List.of(new OfLiveValues(values));
     }
 
     /** See {@link io.quarkiverse.raftconfig.node.trial.Application#look}. */
-    CompletionStage<Look> look(long now, Phase phase) {
+    CompletionStage<HealthSample> look(long now, Phase phase) {
         try {
             return CompletableFuture.supplyAsync(() -> judge(now, phase), thread)
                     .completeOnTimeout(hangs(now), LOOK_SECONDS_MAX, TimeUnit.SECONDS);
@@ -46,11 +46,11 @@ final class SelfJudgement {
         }
     }
 
-    private static Look hangs(long now) {
-        return new Look(now, "its checks did not answer within " + LOOK_SECONDS_MAX + " seconds", "", false);
+    private static HealthSample hangs(long now) {
+        return new HealthSample(now, "its checks did not answer within " + LOOK_SECONDS_MAX + " seconds", "", false);
     }
 
-    private Look judge(long now, Phase phase) {
+    private HealthSample judge(long now, Phase phase) {
         List<Judge> judges = new ArrayList<>(always);
         Arc.container().select(Judge.class).forEach(judges::add);
         List<String> looksAt = new ArrayList<>();
@@ -63,7 +63,7 @@ final class SelfJudgement {
             looksAt.add(judge.looksAt());
             hasSeenWork |= judge.hasSeenWork();
         }
-        return new Look(now, problem, looksAt.stream().sorted().collect(Collectors.joining(", ")), hasSeenWork);
+        return new HealthSample(now, problem, looksAt.stream().sorted().collect(Collectors.joining(", ")), hasSeenWork);
     }
 
     /** Live values that keep an earlier value, because they can't be read any more. */

@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.state.Transaction.Compare;
 
 /** What the settings and the application on this node allow: names, values and sizes. No text has a value. */
-public record WriteRules(WriteLimits limits, ValueRules values, Encryption encryption) {
+public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encryption encryption) {
 
     /** The most violations that are reported for new values: most names of an application's own file may be protected. */
     public static final int IMPORT_VIOLATIONS_MAX = 1000;
@@ -65,7 +65,7 @@ public record WriteRules(WriteLimits limits, ValueRules values, Encryption encry
 
     /** {@link Rule#NAMES}. */
     void checkNames(Write write) {
-        check(write, ValueRules.NONE::problems, IMPORT_VIOLATIONS_MAX);
+        check(write, ApplicationChecks.NONE::problems, IMPORT_VIOLATIONS_MAX);
     }
 
     /** {@link Rule#TYPES}. */

@@ -4,7 +4,7 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.name.PropertyName;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 
 /**
  * Only one name of a setting may be stored. With two, a rule of Quarkus would choose one, and writes of the other would do
@@ -12,14 +12,14 @@ import io.quarkiverse.raftconfig.state.ImaginedState;
  *
  * @param names all of the setting, with the profile of {@code written}
  */
-record OneNameNeed(String written, List<String> names) implements Need {
+record OneNameCheck(String written, List<String> names) implements StartupCheck {
     @Override
     public boolean combinesValues() {
         return true;
     }
 
     @Override
-    public List<Violation> problems(ImaginedState state, boolean quick) {
+    public List<Violation> problems(HypotheticalState state, boolean quick) {
         return state.find(written) == null ? List.of()
                 : names.stream().filter(it -> !it.equals(written) && state.find(it) != null).limit(1)
                         .map(it -> new Violation(PropertyName.printable(written), "is the same setting as "

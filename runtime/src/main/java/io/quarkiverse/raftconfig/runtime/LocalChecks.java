@@ -13,19 +13,19 @@ import io.quarkiverse.raftconfig.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.schema.NextStart;
 import io.quarkiverse.raftconfig.schema.PropertyUses;
 import io.quarkiverse.raftconfig.schema.Schema;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.quarkiverse.raftconfig.state.InternalNames;
 import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.usage.Effect;
-import io.quarkiverse.raftconfig.write.ValueRules;
+import io.quarkiverse.raftconfig.write.ApplicationChecks;
 
 /**
  * Which values the application on this node can use: by its declarations, its reads and its next start.
  *
  * @param isProfileOfAnother for a profile that is not active here, whether it stands for another application
  */
-record ApplicationChecks(Schema schema, PropertyUses uses, DeclaredValues values, NextStart start,
-        Predicate<String> isProfileOfAnother, boolean storesSettingsOfOthers) implements ValueRules {
+record LocalChecks(Schema schema, PropertyUses uses, DeclaredValues values, NextStart start,
+        Predicate<String> isProfileOfAnother, boolean storesSettingsOfOthers) implements ApplicationChecks {
     @Override
     public boolean isOfAnotherApplication(String name) {
         String profile = possibleApplication(name);
@@ -60,7 +60,7 @@ record ApplicationChecks(Schema schema, PropertyUses uses, DeclaredValues values
     }
 
     @Override
-    public List<Violation> problemsOfNextStart(List<Change> changes, ImaginedState before) {
+    public List<Violation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
         return start.problems(changes.stream().filter(it -> !isOfAnotherApplication(it.name())).toList(), before);
     }
 

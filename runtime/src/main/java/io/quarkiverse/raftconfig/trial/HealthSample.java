@@ -10,5 +10,5 @@ import org.jspecify.annotations.Nullable;
  * @param by what has judged
  * @param hasSeenWork as {@link Judge#hasSeenWork}
  */
-public record Look(long beganAtMillis, @Nullable String problem, String by, boolean hasSeenWork) {
+public record HealthSample(long beganAtMillis, @Nullable String problem, String by, boolean hasSeenWork) {
 }

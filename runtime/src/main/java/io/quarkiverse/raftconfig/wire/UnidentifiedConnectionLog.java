@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
  * Logs connections to a port that did not identify themselves, in a limited number of lines: there may be many of them, from
  * anywhere. Runs on the loop of the port.
  */
-final class StrangerLog {
+final class UnidentifiedConnectionLog {
     /** The port may stay crowded: it is logged again after this time. */
     private static final long CROWD_PAUSE_MILLIS = 60_000;
 
@@ -30,7 +30,7 @@ final class StrangerLog {
      * @param port how people call the port
      * @param setting its setting, below {@code quarkus.raft-config}
      */
-    StrangerLog(NodeId self, String port, String setting) {
+    UnidentifiedConnectionLog(NodeId self, String port, String setting) {
         this.self = self.value();
         this.port = port;
         this.setting = setting;

@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.Set;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.state.ImaginedState;
+import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.smallrye.config.SmallRyeConfig;
 
 /** A step of an extension's start must not fail. */
-record StepNeed(Readers.RecordedStep recorded, Causes causes, ImaginedConfig config) implements Need {
+record RecordedStepCheck(Readers.RecordedStep recorded, AffectedNames causes,
+        HypotheticalConfig config) implements StartupCheck {
 
     @Override
     public boolean combinesValues() {
@@ -16,7 +17,7 @@ record StepNeed(Readers.RecordedStep recorded, Causes causes, ImaginedConfig con
     }
 
     @Override
-    public List<Violation> problems(ImaginedState state, boolean quick) {
+    public List<Violation> problems(HypotheticalState state, boolean quick) {
         ExtensionStart.Step step = recorded.step();
         return config.showing(state, this::succeeds) ? List.of()
                 : causes.names().stream().filter(it -> causes.isWritten(it) && recorded.inputs().contains(it))
