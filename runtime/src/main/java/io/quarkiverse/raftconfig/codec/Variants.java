@@ -50,8 +50,8 @@ public final class Variants<T, C> {
 
     /** For a record that is a field of another. */
     public void write(ByteWriter out, T record) {
-        Variant<T, C> its = of(record);
-        its.writer.accept(out.u8(its.code), record);
+        Variant<T, C> variant = of(record);
+        variant.writer.accept(out.u8(variant.code), record);
     }
 
     /** As {@link #write(ByteWriter, Object)}. */
@@ -70,9 +70,9 @@ public final class Variants<T, C> {
 
     /** @param version higher than 1 if the message has fields that were appended */
     public void writeMessage(ByteWriter out, int version, T message) {
-        Variant<T, C> its = of(message);
-        int begin = out.u8(version).u8(its.code).i32(0).size();
-        its.writer.accept(out, message);
+        Variant<T, C> variant = of(message);
+        int begin = out.u8(version).u8(variant.code).i32(0).size();
+        variant.writer.accept(out, message);
         out.i32At(begin - Integer.BYTES, out.size() - begin);
     }
 
@@ -101,9 +101,9 @@ public final class Variants<T, C> {
     }
 
     private @Nullable T read(int code, ByteReader in, C context) {
-        for (Variant<T, C> its : all) {
-            if (its.code == code) {
-                return its.reader.apply(in, context);
+        for (Variant<T, C> variant : all) {
+            if (variant.code == code) {
+                return variant.reader.apply(in, context);
             }
         }
         return null;

@@ -152,13 +152,13 @@ public final class Founding {
     }
 
     private void handle(ReplicaId from, FoundingMessage message) {
-        boolean mine = message.founder().equals(self) && others.contains(from.node());
+        boolean isOwnFounding = message.founder().equals(self) && others.contains(from.node());
         if (message instanceof FoundingMessage.AskAnswer answer) {
-            if (mine) {
+            if (isOwnFounding) {
                 onAskAnswer(from, answer);
             }
         } else if (message instanceof FoundingMessage.ConfirmAnswer answer) {
-            if (mine) {
+            if (isOwnFounding) {
                 onConfirmAnswer(from, answer);
             }
         } else if (!message.founder().equals(from) || from.node().equals(self.node())) {

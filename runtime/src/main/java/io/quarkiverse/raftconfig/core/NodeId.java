@@ -31,7 +31,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
     /** See {@link ReplicaId#equals}. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof NodeId its && value.equals(its.value);
+        return other instanceof NodeId that && value.equals(that.value);
     }
 
     @Override

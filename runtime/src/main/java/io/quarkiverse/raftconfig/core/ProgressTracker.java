@@ -40,8 +40,8 @@ final class ProgressTracker {
             updateFeatureLevel();
         }
         leaving.forEach((replica, until) -> {
-            Progress its = progress.get(replica);
-            if (state.now() >= until && its != null && !its.isSnapshotting()) {
+            Progress peer = progress.get(replica);
+            if (state.now() >= until && peer != null && !peer.isSnapshotting()) {
                 progress.remove(replica);
             }
         });
@@ -118,9 +118,9 @@ final class ProgressTracker {
                 .thenComparingLong(voter -> of(voter).answeredAt()));
     }
 
-    private boolean keepsUp(Progress its) {
-        return its.matchIndex() >= state.commitIndex()
-                && state.now() - its.answeredAt() < state.settings.electionTimeoutMillis();
+    private boolean keepsUp(Progress peer) {
+        return peer.matchIndex() >= state.commitIndex()
+                && state.now() - peer.answeredAt() < state.settings.electionTimeoutMillis();
     }
 
     /** The last index that all of them are known to store; {@link Long#MAX_VALUE} if there are none. */

@@ -19,7 +19,7 @@ public record ReplicaId(NodeId node, StorageId storage) implements Comparable<Re
     /** The same as that of any record, which is slow until it is compiled: each step compares replicas. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return this == other || (other instanceof ReplicaId its && node.equals(its.node) && storage.equals(its.storage));
+        return this == other || (other instanceof ReplicaId that && node.equals(that.node) && storage.equals(that.storage));
     }
 
     @Override

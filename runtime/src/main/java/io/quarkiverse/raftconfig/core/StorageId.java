@@ -18,7 +18,7 @@ public record StorageId(long high, long low) implements Comparable<StorageId> {
     /** See {@link ReplicaId#equals}. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof StorageId its && high == its.high && low == its.low;
+        return other instanceof StorageId that && high == that.high && low == that.low;
     }
 
     @Override

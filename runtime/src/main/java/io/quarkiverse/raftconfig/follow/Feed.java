@@ -26,7 +26,7 @@ final class Feed {
     /** Null until the follower wants the steps of this cluster. */
     private @Nullable StepWriter steps;
     /** What the follower has, as long as this node is behind it. */
-    private @Nullable ResumePoint known;
+    private @Nullable ResumePoint resumePoint;
     private long confirmedAtMillis;
     private long aliveAtMillis;
 
@@ -36,66 +36,66 @@ final class Feed {
     List<Build> announced = List.of(Build.UNKNOWN);
     Outdated outdated = Outdated.NONE;
     Frame.Census counted = Frame.Census.EMPTY;
-    long heardAtMillis;
+    long receivedAtMillis;
     private @Nullable Long referredAtMillis;
 
     Feed(long now, Frame.Follow follower) {
-        this.heardAtMillis = now;
+        this.receivedAtMillis = now;
         this.follower = follower;
     }
 
     /** The next frame; null if the follower has all that there is. */
     @Nullable
-    Frame next(long now, @Nullable FeedStatus standing) {
+    Frame next(long now, @Nullable FeedStatus status) {
         Frame first = queued.poll();
-        if (first != null || standing == null || isRefused()) {
+        if (first != null || status == null || isRefused()) {
             return first;
-        } else if (isAliveDue(now, standing)) {
-            return alive(now, standing);
+        } else if (isAliveDue(now, status)) {
+            return alive(now, status);
         }
-        StepWriter its = steps;
-        if (its == null || (!its.isInStep() && !begin(its, standing.state()))) {
+        StepWriter writer = steps;
+        if (writer == null || (!writer.isInStep() && !begin(writer, status.state()))) {
             return null;
         }
-        byte[] part = its.next(PART_BYTES_MAX);
-        return new Frame.Part(!its.isInStep(), Bytes.wrap(part));
+        byte[] part = writer.next(PART_BYTES_MAX);
+        return new Frame.Part(!writer.isInStep(), Bytes.wrap(part));
     }
 
     /** Signs of life run down the tree in one wave, so that the age does not grow at each node by up to a second. */
-    private boolean isAliveDue(long now, FeedStatus standing) {
-        return !standing.cluster().equals(cluster)
-                || standing.confirmedAtMillis() - confirmedAtMillis >= Timing.ALIVE_MILLIS * 3 / 4
+    private boolean isAliveDue(long now, FeedStatus status) {
+        return !status.cluster().equals(cluster)
+                || status.confirmedAtMillis() - confirmedAtMillis >= Timing.ALIVE_MILLIS * 3 / 4
                 || now - aliveAtMillis >= Timing.ALIVE_MILLIS * 3 / 2;
     }
 
-    private Frame alive(long now, FeedStatus standing) {
-        if (!standing.cluster().equals(cluster)) {
+    private Frame alive(long now, FeedStatus status) {
+        if (!status.cluster().equals(cluster)) {
             steps = null;
-            cluster = standing.cluster();
+            cluster = status.cluster();
         }
-        confirmedAtMillis = standing.confirmedAtMillis();
+        confirmedAtMillis = status.confirmedAtMillis();
         aliveAtMillis = now;
-        return new Frame.Alive(standing.cluster(), standing.state().revision(), standing.state().propertiesHash(),
-                standing.state().lastApplied(), Math.max(0, now - confirmedAtMillis), standing.path(),
-                standing.formerClusters());
+        return new Frame.Alive(status.cluster(), status.state().revision(), status.state().propertiesHash(),
+                status.state().lastApplied(), Math.max(0, now - confirmedAtMillis), status.path(),
+                status.formerClusters());
     }
 
-    private boolean begin(StepWriter its, PublishedState state) {
-        ResumePoint old = known;
+    private boolean begin(StepWriter writer, PublishedState state) {
+        ResumePoint old = resumePoint;
         if (old != null && old.revision() > state.revision()) {
             return false;
         } else if (old != null && state.had(old.revision(), old.hash())) {
-            its.resume(state, old.revision(), old.newestKey());
+            writer.resume(state, old.revision(), old.newestKey());
         }
-        known = null;
-        return its.begin(state);
+        resumePoint = null;
+        return writer.begin(state);
     }
 
     /** Ignored if it is about a cluster that this node has left meanwhile. */
     void resume(Frame.Resume resume) {
         if (resume.cluster().equals(cluster)) {
             steps = new StepWriter();
-            known = resume.known();
+            resumePoint = resume.known();
         }
     }
 
@@ -120,7 +120,7 @@ final class Feed {
 
     /** Whether the connection is to be closed: the follower is silent, or has not left in time. */
     boolean isOver(long now) {
-        return now - heardAtMillis > Timing.AGE_MILLIS_MAX
+        return now - receivedAtMillis > Timing.AGE_MILLIS_MAX
                 || (referredAtMillis != null && now - referredAtMillis > Timing.LEAVE_MILLIS_MAX);
     }
 

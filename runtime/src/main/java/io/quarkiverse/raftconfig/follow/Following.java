@@ -176,14 +176,15 @@ public final class Following {
     }
 
     /** Whether a later state is on its way from this source. */
-    private boolean isFetching(long now, Source its) {
-        return now - its.heardAtMillis <= Timing.AGE_MILLIS_MAX && lacks(Objects.requireNonNull(its.cluster), its.revision);
+    private boolean isFetching(long now, Source upstream) {
+        return now - upstream.receivedAtMillis <= Timing.AGE_MILLIS_MAX
+                && lacks(Objects.requireNonNull(upstream.cluster), upstream.revision);
     }
 
     /** Whether this node has no state, or an earlier one of this cluster. */
     private boolean lacks(ClusterId cluster, long revision) {
-        FeedStatus mine = standing();
-        return mine == null || (mine.cluster().equals(cluster) && mine.state().revision() < revision);
+        FeedStatus status = standing();
+        return status == null || (status.cluster().equals(cluster) && status.state().revision() < revision);
     }
 
     /** A random one, but not the last one again: that has just failed, or is the present source. */
@@ -193,13 +194,13 @@ public final class Following {
         return choice.get(random.nextInt(choice.size()));
     }
 
-    private void onFirstFrame(long now, Source its, Frame frame) {
+    private void onFirstFrame(long now, Source upstream, Frame frame) {
         if (frame instanceof Frame.Refer refer) {
             if (!refer.addresses().isEmpty()) {
                 referredTo = new ArrayList<>(refer.addresses());
                 referredTo.remove(settings.address());
             }
-            reject(now, its, Reason.REFERRED);
+            reject(now, upstream, Reason.REFERRED);
             if (!referredTo.isEmpty() && ++referrals % REFERRALS_MAX != 0) {
                 failures--;
                 dialAtMillis = now;
@@ -212,9 +213,9 @@ public final class Following {
                 objection = Reason.AGED;
             }
             if (objection != null) {
-                reject(now, its, objection);
+                reject(now, upstream, objection);
             } else {
-                follow(now, its, alive);
+                follow(now, upstream, alive);
             }
         }
     }
@@ -229,11 +230,11 @@ public final class Following {
         return alive.ageMillis() > Timing.AGE_MILLIS_MAX;
     }
 
-    private void follow(long now, Source its, Frame.Alive alive) {
+    private void follow(long now, Source upstream, Frame.Alive alive) {
         if (source != null) {
             close.add(new FollowEffects.Close(source.link, Reason.REPLACED));
         }
-        source = its;
+        source = upstream;
         candidate = null;
         failures = 0;
         referrals = 0;
@@ -244,21 +245,21 @@ public final class Following {
         announced = Collections.emptySortedSet();
         reportedOutdated = Outdated.NONE;
         counted = Frame.Census.EMPTY;
-        onAlive(now, its, alive);
-        sendUp(its, requests.toSend(now, true));
+        onAlive(now, upstream, alive);
+        sendUp(upstream, requests.toSend(now, true));
     }
 
-    private void onFrame(long now, Source its, Frame frame) {
-        its.heardAtMillis = now;
+    private void onFrame(long now, Source upstream, Frame frame) {
+        upstream.receivedAtMillis = now;
         if (frame instanceof Frame.Alive alive) {
             Reason objection = objection(now, alive);
             if (objection != null) {
-                leave(now, its, objection);
+                leave(now, upstream, objection);
             } else {
-                onAlive(now, its, alive);
+                onAlive(now, upstream, alive);
             }
         } else if (frame instanceof Frame.Part part) {
-            onPart(now, its, part);
+            onPart(now, upstream, part);
         } else if (frame instanceof Frame.Answer answer) {
             requests.reply(answer);
         } else if (frame instanceof Frame.Refer refer) {
@@ -270,78 +271,79 @@ public final class Following {
 
     /** Why this node must not follow a source; null if it may. */
     private @Nullable Reason objection(long now, Frame.Alive alive) {
-        FeedStatus mine = standing();
+        FeedStatus status = standing();
         if (alive.path().contains(self) || alive.path().size() >= PATH_MAX) {
             return Reason.RING;
         } else if (isAged(alive) && !lacks(alive.cluster(), alive.revision())) {
             return Reason.AGED;
-        } else if (mine == null || mine.cluster().equals(alive.cluster())) {
+        } else if (status == null || status.cluster().equals(alive.cluster())) {
             return null;
         } else if (formerClusters.contains(alive.cluster())) {
             return Reason.FORMER_CLUSTER;
-        } else if (alive.revision() == 0 && mine.state().revision() > 0) {
+        } else if (alive.revision() == 0 && status.state().revision() > 0) {
             // It is new, and a restore may follow: the applications must not lose their values until then.
             return Reason.OTHER_CLUSTER;
         }
-        boolean isReplaced = alive.formerClusters().contains(mine.cluster());
-        return isReplaced || now - mine.confirmedAtMillis() > Timing.AGE_MILLIS_MAX ? null : Reason.OTHER_CLUSTER;
+        boolean isReplaced = alive.formerClusters().contains(status.cluster());
+        return isReplaced || now - status.confirmedAtMillis() > Timing.AGE_MILLIS_MAX ? null : Reason.OTHER_CLUSTER;
     }
 
     private boolean isBehind(Frame.Alive alive) {
-        FeedStatus mine = standing();
-        return mine != null && mine.cluster().equals(alive.cluster()) && alive.revision() < mine.state().revision();
+        FeedStatus status = standing();
+        return status != null && status.cluster().equals(alive.cluster()) && alive.revision() < status.state().revision();
     }
 
-    private void onAlive(long now, Source its, Frame.Alive alive) {
+    private void onAlive(long now, Source upstream, Frame.Alive alive) {
         formerClusters.addAll(alive.formerClusters());
-        FeedStatus mine = standing();
-        PublishedState state = mine != null && mine.cluster().equals(alive.cluster()) ? mine.state() : null;
-        if (its.take(now, alive, isBehind(alive))) {
-            sendUp(its, List.of(new Frame.Resume(alive.cluster(), state == null ? null : ResumePoint.of(state))));
+        FeedStatus status = standing();
+        PublishedState state = status != null && status.cluster().equals(alive.cluster()) ? status.state() : null;
+        if (upstream.take(now, alive, isBehind(alive))) {
+            sendUp(upstream, List.of(new Frame.Resume(alive.cluster(), state == null ? null : ResumePoint.of(state))));
         }
-        if (mine == null || state == null) {
+        if (status == null || state == null) {
             return;
         }
         if (state.revision() != alive.revision()) {
-            show(its, state, mine.confirmedAtMillis());
+            show(upstream, state, status.confirmedAtMillis());
         } else if (state.propertiesHash() != alive.hash()) {
-            leave(now, its, Reason.DIFFERENT);
+            leave(now, upstream, Reason.DIFFERENT);
         } else {
-            show(its, alive.lastApplied() > state.lastApplied() ? state.appliedUpTo(alive.lastApplied()) : state,
-                    Math.max(mine.confirmedAtMillis(), its.confirmedAtMillis));
+            show(upstream, alive.lastApplied() > state.lastApplied() ? state.appliedUpTo(alive.lastApplied()) : state,
+                    Math.max(status.confirmedAtMillis(), upstream.confirmedAtMillis));
         }
     }
 
-    private void onPart(long now, Source its, Frame.Part part) {
-        FeedStatus mine = standing();
+    private void onPart(long now, Source upstream, Frame.Part part) {
+        FeedStatus status = standing();
         try {
-            its.step.add(part.bytes().toArray());
+            upstream.step.add(part.bytes().toArray());
             if (part.last()) {
-                apply(now, its, its.step.apply(mine == null ? null : mine.state()), mine);
+                apply(now, upstream, upstream.step.apply(status == null ? null : status.state()), status);
             }
         } catch (MalformedStateException e) {
-            leave(now, its, Reason.MALFORMED);
+            leave(now, upstream, Reason.MALFORMED);
         }
     }
 
-    private void apply(long now, Source its, PublishedState next, @Nullable FeedStatus mine) {
-        boolean isSameCluster = mine != null && mine.cluster().equals(its.cluster);
-        if (mine != null && !isSameCluster) {
-            formerClusters.add(mine.cluster());
+    private void apply(long now, Source upstream, PublishedState next, @Nullable FeedStatus status) {
+        boolean isSameCluster = status != null && status.cluster().equals(upstream.cluster);
+        if (status != null && !isSameCluster) {
+            formerClusters.add(status.cluster());
         }
-        if (mine == null || !isSameCluster) {
-            show(its, next, its.confirmedAtMillis);
-        } else if (next.revision() < mine.state().revision()) {
-            leave(now, its, Reason.BEHIND);
+        if (status == null || !isSameCluster) {
+            show(upstream, next, upstream.confirmedAtMillis);
+        } else if (next.revision() < status.state().revision()) {
+            leave(now, upstream, Reason.BEHIND);
         } else {
             // The sign of life was about this state, or an earlier one.
-            boolean isConfirmed = next.revision() >= its.revision;
-            show(its, next, isConfirmed ? Math.max(mine.confirmedAtMillis(), its.confirmedAtMillis) : mine.confirmedAtMillis());
+            boolean isConfirmed = next.revision() >= upstream.revision;
+            show(upstream, next, isConfirmed ? Math.max(status.confirmedAtMillis(), upstream.confirmedAtMillis)
+                    : status.confirmedAtMillis());
         }
     }
 
-    private void show(Source its, PublishedState state, long confirmedAtMillis) {
-        serving.publish(new FeedStatus(Objects.requireNonNull(its.cluster), state, confirmedAtMillis, path(its.path),
+    private void show(Source upstream, PublishedState state, long confirmedAtMillis) {
+        serving.publish(new FeedStatus(Objects.requireNonNull(upstream.cluster), state, confirmedAtMillis, path(upstream.path),
                 List.copyOf(formerClusters)));
     }
 
@@ -357,8 +359,8 @@ public final class Following {
         }
     }
 
-    private void leave(long now, Source its, Reason reason) {
-        close.add(new FollowEffects.Close(its.link, reason));
+    private void leave(long now, Source upstream, Reason reason) {
+        close.add(new FollowEffects.Close(upstream.link, reason));
         lost(now);
     }
 
@@ -369,15 +371,15 @@ public final class Following {
         referredTo.addAll(spare);
         spare = List.of();
         dialAtMillis = Math.min(dialAtMillis, now + random.nextLong(Timing.REDIAL_MILLIS));
-        FeedStatus mine = standing();
-        if (mine != null) {
-            serving.publish(new FeedStatus(mine.cluster(), mine.state(), mine.confirmedAtMillis(), path(List.of()),
+        FeedStatus status = standing();
+        if (status != null) {
+            serving.publish(new FeedStatus(status.cluster(), status.state(), status.confirmedAtMillis(), path(List.of()),
                     List.copyOf(formerClusters)));
         }
     }
 
-    private void reject(long now, Source its, Reason reason) {
-        close.add(new FollowEffects.Close(its.link, reason));
+    private void reject(long now, Source upstream, Reason reason) {
+        close.add(new FollowEffects.Close(upstream.link, reason));
         failed(now);
     }
 
@@ -390,21 +392,21 @@ public final class Following {
         dialAtMillis = now + 1 + random.nextLong(delayMillisMax);
     }
 
-    private void report(long now, Source its) {
-        FeedStatus mine = standing();
-        long revision = mine != null && mine.cluster().equals(its.cluster) ? mine.state().revision() : 0;
+    private void report(long now, Source upstream) {
+        FeedStatus status = standing();
+        long revision = status != null && status.cluster().equals(upstream.cluster) ? status.state().revision() : 0;
         SubtreeSummary below = serving.below().and(new SubtreeSummary(1, revision));
         long pauseMillis = below.equals(reported) ? Timing.ALIVE_MILLIS : Timing.REPORT_MILLIS_MIN;
         if (now - reportedAtMillis >= pauseMillis) {
             reported = below;
             reportedAtMillis = now;
-            sendUp(its, List.of(new Frame.Report(below)));
+            sendUp(upstream, List.of(new Frame.Report(below)));
             Outdated outdated = serving.outdated().and(ownCondition.outdated());
             if (!outdated.equals(reportedOutdated)) {
                 reportedOutdated = outdated;
-                sendUp(its, List.of(new Frame.Pending(outdated)));
+                sendUp(upstream, List.of(new Frame.Pending(outdated)));
             }
-            count(now, its, revision);
+            count(now, upstream, revision);
         }
     }
 
@@ -421,7 +423,7 @@ public final class Following {
         }
     }
 
-    private void announce(long now, Source its) {
+    private void announce(long now, Source upstream) {
         if (!announced.isEmpty() && now - announcedAtMillis < Timing.REPORT_MILLIS_MIN) {
             return;
         }
@@ -429,7 +431,7 @@ public final class Following {
         if (!builds.equals(announced)) {
             announced = builds;
             announcedAtMillis = now;
-            sendUp(its, List.of(new Frame.Builds(List.copyOf(builds))));
+            sendUp(upstream, List.of(new Frame.Builds(List.copyOf(builds))));
         }
     }
 

@@ -79,7 +79,7 @@ public final class FrameCodec {
             .add(2, Frame.Resume.class, (out, it) -> out.field(it.cluster(), FieldCodec::writeClusterId).optional(it.known(),
                     (to, known) -> to.i64(known.revision()).i64(known.hash()).i64(known.newestKey())),
                     in -> new Frame.Resume(FieldCodec.readClusterId(in),
-                            in.optional(its -> new ResumePoint(its.natural(), its.i64(), its.natural()))))
+                            in.optional(from -> new ResumePoint(from.natural(), from.i64(), from.natural()))))
             .add(3, Frame.Report.class, (out, it) -> out.i64(it.below().followers()).i64(it.below().lowestRevision()),
                     in -> new Frame.Report(new SubtreeSummary(in.natural(), in.natural())))
             .add(4, Frame.Ask.class,
@@ -154,8 +154,8 @@ public final class FrameCodec {
     private static boolean isExtended(Frame frame) {
         if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
             return check.inquiry() != null;
-        } else if (frame instanceof Frame.Try its) {
-            return its.about() != null;
+        } else if (frame instanceof Frame.Try request) {
+            return request.about() != null;
         } else if (frame instanceof Frame.Tried tried) {
             return !tried.tally().uses().isEmpty();
         } else if (frame instanceof Frame.Census census) {
@@ -236,7 +236,7 @@ public final class FrameCodec {
     private static Tally tally(ByteReader in, int version) {
         return new Tally(in.natural(), in.natural(), in.natural(), in.natural(), in.natural(), in.natural(),
                 in.all(8, ApplicationCodec::build),
-                in.all(13, its -> new Voice(its.string(), its.string(), constant(VOTES, its), its.string())),
+                in.all(13, from -> new Voice(from.string(), from.string(), constant(VOTES, from), from.string())),
                 version < EXTENDED ? Collections.emptySortedMap() : uses(in));
     }
 

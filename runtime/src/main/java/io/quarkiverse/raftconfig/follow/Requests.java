@@ -41,36 +41,36 @@ final class Requests {
      */
     List<Frame> toSend(long now, boolean isNewSource) {
         List<Frame> frames = new ArrayList<>();
-        open.replaceAll((id, its) -> {
-            if (its.reply != null || (its.sent && !isNewSource)) {
-                return its;
+        open.replaceAll((id, request) -> {
+            if (request.reply != null || (request.sent && !isNewSource)) {
+                return request;
             }
-            Question question = its.sent && its.question instanceof Question.Write write
+            Question question = request.sent && request.question instanceof Question.Write write
                     ? new Question.Write(write.cluster(), write.command(), true)
-                    : its.question;
-            frames.add(new Frame.Ask(id, Math.max(0, its.deadlineMillis - now), question));
-            return new Open(its.ticket, its.deadlineMillis, question, true, null);
+                    : request.question;
+            frames.add(new Frame.Ask(id, Math.max(0, request.deadlineMillis - now), question));
+            return new Open(request.ticket, request.deadlineMillis, question, true, null);
         });
         return frames;
     }
 
     void reply(Frame.Answer answer) {
         open.computeIfPresent(answer.id(),
-                (id, its) -> new Open(its.ticket, its.deadlineMillis, its.question, its.sent, answer.reply()));
+                (id, old) -> new Open(old.ticket, old.deadlineMillis, old.question, old.sent, answer.reply()));
     }
 
     /**
-     * The questions that have an answer now. The application of this node gets it when {@code standing} shows what it is about;
+     * The questions that have an answer now. The application of this node gets it when {@code status} shows what it is about;
      * a follower waits itself.
      */
-    List<FollowEffects.Answered> answers(long now, @Nullable FeedStatus standing) {
-        open.values().removeIf(its -> {
-            Reply reply = its.reply;
-            if (reply != null && (its.ticket.link() != Ticket.OWN || isShown(reply, standing))) {
-                answered.add(new FollowEffects.Answered(its.ticket, reply));
+    List<FollowEffects.Answered> answers(long now, @Nullable FeedStatus status) {
+        open.values().removeIf(request -> {
+            Reply reply = request.reply;
+            if (reply != null && (request.ticket.link() != Ticket.OWN || isShown(reply, status))) {
+                answered.add(new FollowEffects.Answered(request.ticket, reply));
                 return true;
-            } else if (now >= its.deadlineMillis) {
-                answered.add(new FollowEffects.Answered(its.ticket, expired(its)));
+            } else if (now >= request.deadlineMillis) {
+                answered.add(new FollowEffects.Answered(request.ticket, expired(request)));
                 return true;
             }
             return false;
@@ -80,20 +80,20 @@ final class Requests {
         return all;
     }
 
-    private static boolean isShown(Reply reply, @Nullable FeedStatus standing) {
+    private static boolean isShown(Reply reply, @Nullable FeedStatus status) {
         Place place = reply instanceof Reply.Written written ? written.place()
                 : reply instanceof Reply.ReadAt read ? read.place() : null;
-        return place == null || (standing != null && standing.has(place));
+        return place == null || (status != null && status.has(place));
     }
 
-    private static Reply expired(Open its) {
-        if (its.reply != null) {
+    private static Reply expired(Open request) {
+        if (request.reply != null) {
             return new Reply.Failed(
-                    its.question instanceof Question.Write ? Reply.QuestionFailure.OUTCOME_UNKNOWN
+                    request.question instanceof Question.Write ? Reply.QuestionFailure.OUTCOME_UNKNOWN
                             : Reply.QuestionFailure.NO_LEADER,
                     "this node did not receive the state with the result in time");
         }
-        return its.sent && its.question instanceof Question.Write
+        return request.sent && request.question instanceof Question.Write
                 ? new Reply.Failed(Reply.QuestionFailure.OUTCOME_UNKNOWN, "no member has answered in time")
                 : new Reply.Failed(Reply.QuestionFailure.NO_LEADER, "no member was reached in time");
     }

@@ -25,7 +25,7 @@ public final class Serving {
     private static final int REFERRED_MAX = 32;
 
     private final SortedMap<Long, Feed> feeds = new TreeMap<>();
-    private @Nullable FeedStatus standing;
+    private @Nullable FeedStatus status;
     private int followersMax;
     private List<String> others = List.of();
     /** Null if it must be computed again. */
@@ -42,23 +42,23 @@ public final class Serving {
      * {@link Timing#ALIVE_MILLIS}.
      */
     public void publish(FeedStatus now) {
-        standing = now;
+        status = now;
     }
 
     public @Nullable FeedStatus standing() {
-        return standing;
+        return status;
     }
 
     /**
      * Changes how many followers are served. The rest is referred to others.
      *
-     * @param itsFollowersMax 0 for none
-     * @param itsOthers the addresses of other members that serve
+     * @param newFollowersMax 0 for none
+     * @param newOthers the addresses of other members that serve
      */
-    public void limit(long now, int itsFollowersMax, List<String> itsOthers) {
+    public void limit(long now, int newFollowersMax, List<String> newOthers) {
         builds = null;
-        followersMax = itsFollowersMax;
-        others = List.copyOf(itsOthers);
+        followersMax = newFollowersMax;
+        others = List.copyOf(newOthers);
         List<Feed> served = served();
         for (Feed feed : served.subList(Math.min(served.size(), followersMax), served.size())) {
             feed.refer(now, referral());
@@ -77,18 +77,18 @@ public final class Serving {
         if (frame instanceof Frame.Follow follow && feed == null) {
             accept(now, link, mayServe ? follow : new Frame.Follow(follow.follower(), null));
         } else if (feed != null) {
-            feed.heardAtMillis = now;
+            feed.receivedAtMillis = now;
             if (frame instanceof Frame.Resume resume) {
                 feed.resume(resume);
             } else if (frame instanceof Frame.Report report) {
                 feed.reported = report.below();
-            } else if (frame instanceof Frame.Builds its) {
+            } else if (frame instanceof Frame.Builds report) {
                 // Only a follower that may serve has others below it.
                 builds = null;
-                feed.announced = List.copyOf(Build.limited(its.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1)));
-            } else if (frame instanceof Frame.Pending its) {
+                feed.announced = List.copyOf(Build.limited(report.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1)));
+            } else if (frame instanceof Frame.Pending pending) {
                 outdated = null;
-                feed.outdated = mayServe ? its.outdated() : Outdated.of(its.outdated().byName().keySet());
+                feed.outdated = mayServe ? pending.outdated() : Outdated.of(pending.outdated().byName().keySet());
             } else if (frame instanceof Frame.Census census) {
                 feed.counted = mayServe ? census
                         : Frame.Census.sum(census.builds().entrySet().stream().limit(1)
@@ -105,7 +105,7 @@ public final class Serving {
         builds = null;
         Feed feed = new Feed(now, follow);
         feeds.put(link, feed);
-        if (standing == null) {
+        if (status == null) {
             feed.refer(now, others);
         } else if (served.size() >= followersMax) {
             Feed leaf = follow.address() == null ? null
@@ -146,7 +146,7 @@ public final class Serving {
     /** The next frame for a connection that has room; null if there is none now. */
     public @Nullable Frame next(long now, long link) {
         Feed feed = feeds.get(link);
-        return feed == null ? null : feed.next(now, standing);
+        return feed == null ? null : feed.next(now, status);
     }
 
     public void closed(long link) {
@@ -200,7 +200,7 @@ public final class Serving {
         // A follower that hangs is silent: another one is asked then.
         Map.Entry<Long, Feed> latest = feeds.entrySet().stream()
                 .filter(feed -> feed.getValue().builds().contains(question.build()))
-                .max(Comparator.comparingLong(feed -> feed.getValue().heardAtMillis)).orElse(null);
+                .max(Comparator.comparingLong(feed -> feed.getValue().receivedAtMillis)).orElse(null);
         if (latest == null) {
             return Ticket.OWN;
         }
@@ -218,10 +218,10 @@ public final class Serving {
     /** Who has {@code revision} by now, of those that were connected at the time of a {@link Question.Await}. */
     public Reply.Awaited awaited(long revision, SortedMap<Long, SubtreeSummary> then) {
         return then.entrySet().stream().map(link -> {
-            long its = link.getValue().followers();
+            long count = link.getValue().followers();
             Feed feed = feeds.get(link.getKey());
-            return new Reply.Awaited(its, feed != null && feed.below().lowestRevision() < revision ? its : 0,
-                    feed == null ? its : 0);
+            return new Reply.Awaited(count, feed != null && feed.below().lowestRevision() < revision ? count : 0,
+                    feed == null ? count : 0);
         }).reduce(Reply.Awaited.NOBODY, Reply.Awaited::and);
     }
 }

@@ -20,7 +20,7 @@ final class Source {
     /** When its state was last known to be the current one. */
     long confirmedAtMillis;
     /** When it last sent a frame. */
-    long heardAtMillis;
+    long receivedAtMillis;
     List<Long> path = List.of();
 
     Source(long link, long dialledAtMillis) {
@@ -41,7 +41,7 @@ final class Source {
             confirmedAtMillis = now - alive.ageMillis();
         }
         cluster = alive.cluster();
-        heardAtMillis = now;
+        receivedAtMillis = now;
         revision = alive.revision();
         path = alive.path();
         return isOther;

@@ -267,13 +267,13 @@ public final class RaftNode implements Node, Cluster {
     private CompletionStage<Bytes> answerAboutFollowers(NodeId from, Bytes message) {
         Frame frame = FrameCodec.decode(message);
         CompletionStage<? extends Reply> reply;
-        if (frame instanceof Frame.Builds its) {
-            applications.announced(from, its.builds());
+        if (frame instanceof Frame.Builds report) {
+            applications.announced(from, report.builds());
             return CompletableFuture.completedFuture(message);
         } else if (frame instanceof Frame.Census) {
             return applications.census().thenApply(FrameCodec::encode);
-        } else if (frame instanceof Frame.Try its) {
-            return CompletableFuture.completedFuture(FrameCodec.encode(participant.heard(its, followers)));
+        } else if (frame instanceof Frame.Try request) {
+            return CompletableFuture.completedFuture(FrameCodec.encode(participant.heard(request, followers)));
         } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Await await) {
             reply = followers.await(await.revision(), Question.Await.shorter(ask.timeoutMillis()));
         } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {

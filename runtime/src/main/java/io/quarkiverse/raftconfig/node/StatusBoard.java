@@ -55,7 +55,7 @@ final class StatusBoard extends NodePart {
         ReplicaId leader = takesPart ? core.leader() : null;
         Role role = takesPart || core.role() == Role.LEARNER ? core.role() : Role.FOLLOWER;
         SortedMap<NodeId, CatchUpProgress> catchUp = new TreeMap<>();
-        core.catchUp().forEach((replica, its) -> catchUp.put(replica.node(), its));
+        core.catchUp().forEach((replica, peerProgress) -> catchUp.put(replica.node(), peerProgress));
         return new NodeStatus(identity, role, core.term(), leader == null ? null : leader.node(), core.commitIndex(),
                 applier.lastApplied().index(), core.lastLog().index(), snapshots.newest().last().index(),
                 applier.published().revision(), core.logBytes(), core.membership(), core.membershipIndex(),

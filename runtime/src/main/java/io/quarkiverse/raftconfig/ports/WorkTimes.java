@@ -36,12 +36,12 @@ public final class WorkTimes {
         void took(Work work, String detail, long nanos);
     }
 
-    public void recordWith(Recorder its) {
-        recorder = its;
+    public void recordWith(Recorder recorder) {
+        this.recorder = recorder;
     }
 
-    public void traceWith(WriteTracer its) {
-        tracer = its;
+    public void traceWith(WriteTracer tracer) {
+        this.tracer = tracer;
     }
 
     public WriteTracer tracer() {
@@ -62,8 +62,8 @@ public final class WorkTimes {
     }
 
     public static String reason(@Nullable Throwable failure) {
-        return RequestFailedException.cause(failure) instanceof RequestFailedException its
-                ? its.kind().name().toLowerCase(Locale.ROOT)
+        return RequestFailedException.cause(failure) instanceof RequestFailedException failed
+                ? failed.kind().name().toLowerCase(Locale.ROOT)
                 : "failed";
     }
 
@@ -90,9 +90,9 @@ public final class WorkTimes {
     }
 
     public void end(Work work, String detail, long begun) {
-        Recorder its = recorder;
-        if (its != null && begun != 0) {
-            its.took(work, detail, System.nanoTime() - begun);
+        Recorder current = recorder;
+        if (current != null && begun != 0) {
+            current.took(work, detail, System.nanoTime() - begun);
         }
     }
 }

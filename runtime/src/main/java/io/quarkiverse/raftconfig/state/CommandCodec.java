@@ -21,9 +21,9 @@ public final class CommandCodec {
         } else if (command instanceof RestorePart part) {
             return StateWriter.toBytes(out -> out.u8(RESTORE_PART).u8(RESTORE_VERSION).string(part.restore).number(part.number)
                     .number(part.parts).number(part.properties).number(part.stateBytes).bytes(part.bytes));
-        } else if (command instanceof InSession its) {
-            return StateWriter.toBytes(out -> out.u8(IN_SESSION).u8(SESSION_VERSION).number(its.session()).number(its.serial())
-                    .number(its.begunAfter()).bytes(encode(its.write())));
+        } else if (command instanceof InSession inSession) {
+            return StateWriter.toBytes(out -> out.u8(IN_SESSION).u8(SESSION_VERSION).number(inSession.session())
+                    .number(inSession.serial()).number(inSession.begunAfter()).bytes(encode(inSession.write())));
         }
         throw new AssertionError("unhandled command: " + command);
     }
@@ -82,9 +82,9 @@ public final class CommandCodec {
         long serial = in.number();
         long begunAfter = in.number();
         byte[] write = in.bytes();
-        if (write.length == 0 || write[0] == IN_SESSION || !(decode(write) instanceof StampedCommand its)) {
+        if (write.length == 0 || write[0] == IN_SESSION || !(decode(write) instanceof StampedCommand stamped)) {
             throw new MalformedStateException("what is in a session is neither a transaction nor a rollback");
         }
-        return new InSession(session, serial, begunAfter, its);
+        return new InSession(session, serial, begunAfter, stamped);
     }
 }

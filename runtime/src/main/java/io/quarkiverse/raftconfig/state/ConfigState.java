@@ -111,8 +111,8 @@ public final class ConfigState {
     }
 
     private Outcome decide(StampedCommand command) {
-        if (command instanceof InSession its) {
-            return changeOnce(its);
+        if (command instanceof InSession inSession) {
+            return changeOnce(inSession);
         }
         String key = command.idempotencyKey();
         return key == null ? change(command) : changeOnce(RememberedResult.Key.of(command, key), command);
@@ -223,8 +223,8 @@ public final class ConfigState {
     /** The whole current state. Immutable, so another thread can write it while this one applies more commands. */
     public Image image() {
         PublishedState state = snapshot();
-        Staging itsStaging = staging;
-        return out -> ImageCodec.write(out, state, itsStaging);
+        Staging stagingNow = staging;
+        return out -> ImageCodec.write(out, state, stagingNow);
     }
 
     private PublishedState snapshot() {

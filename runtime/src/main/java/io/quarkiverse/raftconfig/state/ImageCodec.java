@@ -66,7 +66,7 @@ final class ImageCodec {
             if (version == VERSION_WITH_FORMER_CLUSTERS) {
                 out.all(state.formerClusters().ids(), StateWriter::string);
             }
-            out.optional(staging, (to, its) -> its.writeTo(to));
+            out.optional(staging, (to, staged) -> staged.writeTo(to));
         };
         return Stream.concat(Stream.concat(Stream.of(head), properties),
                 Stream.concat(Stream.of(memories), Stream.concat(history, Stream.of(end))));

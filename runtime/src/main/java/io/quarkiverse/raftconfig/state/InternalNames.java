@@ -53,7 +53,7 @@ public final class InternalNames {
 
     /** A copy only of a part of a state. */
     static TreePMap<String, Property> persistent(NavigableMap<String, Property> properties) {
-        return properties instanceof TreePMap<String, Property> its ? its : TreePMap.from(properties);
+        return properties instanceof TreePMap<String, Property> tree ? tree : TreePMap.from(properties);
     }
 
     public static List<PropertyChange> without(List<PropertyChange> changes) {

@@ -82,8 +82,8 @@ sealed interface Memory {
      */
     default boolean fits(StampedCommand command) {
         if (this instanceof Done done) {
-            return command instanceof Transaction its
-                    && (done.traces.isEmpty() || its.changes(done.succeeded).size() == done.traces.size());
+            return command instanceof Transaction transaction
+                    && (done.traces.isEmpty() || transaction.changes(done.succeeded).size() == done.traces.size());
         } else if (this instanceof Mismatched not) {
             return not.mismatched <= changes(command, not.succeeded).size();
         }

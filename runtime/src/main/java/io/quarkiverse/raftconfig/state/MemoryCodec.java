@@ -31,7 +31,7 @@ final class MemoryCodec {
         int kind = in.u8();
         return switch (kind) {
             case DONE -> new Memory.Done(in.flag(), in.number(),
-                    in.all(its -> new Trace(its.flag(), its.number(), its.number())));
+                    in.all(from -> new Trace(from.flag(), from.number(), from.number())));
             case MISMATCHED -> new Memory.Mismatched(in.flag(), in.count(), in.number());
             case ROLLED_BACK -> new Memory.RolledBack(in.number(), in.flag());
             case COMPACTED -> new Memory.Compacted(in.number());

@@ -107,7 +107,7 @@ public final class Plans {
 
     /** Whether {@code command} plans something. Then its leader must know the log's time, by which durations count. */
     public static boolean areMadeBy(StampedCommand command) {
-        return command instanceof InSession its ? areMadeBy(its.write())
+        return command instanceof InSession inSession ? areMadeBy(inSession.write())
                 : command instanceof Transaction transaction
                         && transaction.changes().stream().anyMatch(it -> it.value() != null && Plan.isOfState(it.name()));
     }

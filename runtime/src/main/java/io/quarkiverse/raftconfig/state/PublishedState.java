@@ -128,8 +128,8 @@ public final class PublishedState {
                 FormerClusters.NONE);
     }
 
-    PublishedState with(FormerClusters itsFormerClusters) {
-        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history, itsFormerClusters);
+    PublishedState with(FormerClusters newFormerClusters) {
+        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history, newFormerClusters);
     }
 
     public Optional<Property> get(String name) {
@@ -150,7 +150,7 @@ public final class PublishedState {
      * and gets the stored outcome. A key counts if it has not expired at the time in the stamp.
      */
     public boolean remembers(StampedCommand command) {
-        return command instanceof InSession its ? sessions.isTooLateFor(its) : remembered(command) != null;
+        return command instanceof InSession inSession ? sessions.isTooLateFor(inSession) : remembered(command) != null;
     }
 
     /**
@@ -207,19 +207,19 @@ public final class PublishedState {
     }
 
     /** The same state with other properties and history, for instance with secrets in clear text. */
-    PublishedState reading(TreePMap<String, Property> properties, long namesRevision, History itsHistory) {
-        var itsTable = new PropertyTable(revision(), namesRevision, properties, sizeBytes(), propertiesHash());
-        return new PublishedState(repairs, lastApplied, timeMillis, itsTable, keys, sessions, itsHistory, formerClusters);
+    PublishedState reading(TreePMap<String, Property> properties, long namesRevision, History newHistory) {
+        var newTable = new PropertyTable(revision(), namesRevision, properties, sizeBytes(), propertiesHash());
+        return new PublishedState(repairs, lastApplied, timeMillis, newTable, keys, sessions, newHistory, formerClusters);
     }
 
     /** As clients see it. */
     public VisibleState visible() {
-        VisibleState its = visible;
-        if (its == null) {
-            its = new VisibleState(this);
-            visible = its;
+        VisibleState cached = visible;
+        if (cached == null) {
+            cached = new VisibleState(this);
+            visible = cached;
         }
-        return its;
+        return cached;
     }
 
     /** As {@link ConfigTable#page}. */

@@ -69,8 +69,8 @@ final class RememberedResult {
     }
 
     /** The stored outcome for a command with the same key. */
-    Outcome answer(StampedCommand repetition, String itsFingerprint) {
-        return Arrays.equals(fingerprint, HexFormat.of().parseHex(itsFingerprint)) ? memory().outcome(repetition, shownMillis)
+    Outcome answer(StampedCommand repetition, String fingerprintHex) {
+        return Arrays.equals(fingerprint, HexFormat.of().parseHex(fingerprintHex)) ? memory().outcome(repetition, shownMillis)
                 : new Outcome.KeyReused();
     }
 

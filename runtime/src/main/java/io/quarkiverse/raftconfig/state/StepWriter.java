@@ -43,14 +43,14 @@ public final class StepWriter {
     private Iterator<Consumer<StateWriter>> pieces = Collections.emptyIterator();
 
     /**
-     * The follower has the properties of {@code state} at {@code itsRevision}, which must be in its history.
+     * The follower has the properties of {@code state} at {@code revision}, which must be in its history.
      *
-     * @param itsNewestKey see {@link PublishedState#newestKey}
+     * @param newestKey see {@link PublishedState#newestKey}
      */
-    public void resume(PublishedState state, long itsRevision, long itsNewestKey) {
+    public void resume(PublishedState state, long revision, long newestKey) {
         base = state;
-        revision = itsRevision;
-        newestKey = itsNewestKey;
+        this.revision = revision;
+        this.newestKey = newestKey;
     }
 
     /** Whether there is more of the current step. */
@@ -86,11 +86,11 @@ public final class StepWriter {
         return newest.history().reaches(revision) && (behind == 1 || (revision > 0 && behind <= REVISIONS_BEHIND_MAX));
     }
 
-    private void begin(PublishedState newest, int kind, Stream<Consumer<StateWriter>> content, long itsRevision) {
+    private void begin(PublishedState newest, int kind, Stream<Consumer<StateWriter>> content, long revision) {
         Consumer<StateWriter> head = out -> out.u8(VERSION).u8(kind);
         pieces = Stream.concat(Stream.of(head), content).iterator();
         base = newest;
-        revision = itsRevision;
+        this.revision = revision;
         newestKey = newest.newestKey();
     }
 

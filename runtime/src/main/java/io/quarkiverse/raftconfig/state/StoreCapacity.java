@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
 public final class StoreCapacity {
 
     private final StoreLimits limits;
-    private final Map<String, UnderWay> underWay = new HashMap<>();
+    private final Map<String, UnderWay> inProgress = new HashMap<>();
     private long claimedProperties;
     private long claimedBytes;
 
@@ -69,8 +69,8 @@ public final class StoreCapacity {
      * @param state as applied
      */
     public @Nullable String refusal(Command command, PublishedState state) {
-        if (command instanceof InSession its) {
-            return refusal(its.write(), state);
+        if (command instanceof InSession inSession) {
+            return refusal(inSession.write(), state);
         }
         // From the first part of a restore on: what can't be ended is not begun.
         Claim claim = command instanceof RestorePart part ? new Claim(part.properties, part.stateBytes)
@@ -85,8 +85,8 @@ public final class StoreCapacity {
 
     /** Reserves room for {@code command}, even if there is not enough, until {@link #release}. */
     public Claim claim(Command command, PublishedState state) {
-        if (command instanceof InSession its) {
-            return claim(its.write(), state);
+        if (command instanceof InSession inSession) {
+            return claim(inSession.write(), state);
         }
         Claim claim = growth(command, state);
         claimedProperties += claim.properties;
@@ -99,14 +99,14 @@ public final class StoreCapacity {
 
     private void claimNames(Map<String, Long> way, Claim claim) {
         way.forEach((name, after) -> {
-            UnderWay its = underWay.computeIfAbsent(name, same -> new UnderWay());
-            its.changes++;
-            its.mostPutBytes = Math.max(its.mostPutBytes, after);
+            UnderWay pending = inProgress.computeIfAbsent(name, same -> new UnderWay());
+            pending.changes++;
+            pending.mostPutBytes = Math.max(pending.mostPutBytes, after);
             if (after == 0) {
-                its.removals++;
+                pending.removals++;
                 claim.removed.add(name);
             } else {
-                its.leastPutBytes = Math.min(its.leastPutBytes, after);
+                pending.leastPutBytes = Math.min(pending.leastPutBytes, after);
                 claim.put.add(name);
             }
         });
@@ -122,13 +122,13 @@ public final class StoreCapacity {
 
     /** Whether no write is in progress. */
     public boolean isUnclaimed() {
-        return underWay.isEmpty() && claimedProperties == 0 && claimedBytes == 0;
+        return inProgress.isEmpty() && claimedProperties == 0 && claimedBytes == 0;
     }
 
     private void release(String name, int removals) {
-        underWay.computeIfPresent(name, (same, its) -> {
-            its.removals -= removals;
-            return --its.changes == 0 ? null : its;
+        inProgress.computeIfPresent(name, (same, pending) -> {
+            pending.removals -= removals;
+            return --pending.changes == 0 ? null : pending;
         });
     }
 
@@ -146,10 +146,10 @@ public final class StoreCapacity {
         for (var change : way.entrySet()) {
             Property now = state.find(change.getKey());
             long before = PublishedState.sizeBytes(now);
-            UnderWay its = underWay.get(change.getKey());
-            long least = its == null ? before : its.leastBytes(before);
+            UnderWay pending = inProgress.get(change.getKey());
+            long least = pending == null ? before : pending.leastBytes(before);
             long after = change.getValue();
-            if (command instanceof Rollback && its != null) {
+            if (command instanceof Rollback && pending != null) {
                 // It leaves alone what has the right value by then.
                 after = Math.max(after, least);
             }
@@ -184,13 +184,13 @@ public final class StoreCapacity {
     /** It may change the names that differ now, and those with writes in progress. */
     private List<Map<String, Long>> ways(Rollback rollback, PublishedState state) {
         Map<String, Long> way = new HashMap<>();
-        Map<String, UnderWay> written = new HashMap<>(underWay);
+        Map<String, UnderWay> written = new HashMap<>(inProgress);
         written.keySet().removeIf(name -> !name.startsWith(rollback.prefix()));
         if (rollback.toRevision() > state.revision()) {
             // That revision is itself still in progress: any of its possible values counts.
             int added = TransactionCodec.utf8Length(rollback.by()) + TransactionCodec.utf8Length(rollback.comment());
-            written.forEach((name, its) -> way.put(name,
-                    added + Math.max(its.mostPutBytes, PublishedState.sizeBytes(state.find(name)))));
+            written.forEach((name, pending) -> way.put(name,
+                    added + Math.max(pending.mostPutBytes, PublishedState.sizeBytes(state.find(name)))));
             Map<String, Long> removed = new HashMap<>(way);
             removed.replaceAll((name, bytes) -> 0L);
             return List.of(way, removed);

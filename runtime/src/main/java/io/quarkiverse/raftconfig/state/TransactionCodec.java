@@ -43,7 +43,7 @@ public final class TransactionCodec {
         return StateReader.read("a transaction", bytes, in -> {
             Stamp stamp = readStamp(in, in.version("transaction", VERSION, VERSION_WITH_CALLERS));
             return new Transaction(stamp, in.string(), in.nullable(), in.nullable(), in.number() - 1,
-                    in.all(its -> new Compare(its.string(), readExpectation(its))), in.all(TransactionCodec::readChange),
+                    in.all(from -> new Compare(from.string(), readExpectation(from))), in.all(TransactionCodec::readChange),
                     in.all(TransactionCodec::readChange));
         });
     }

@@ -56,12 +56,12 @@ public sealed class VisibleState permits ClearState {
 
     /** All properties. */
     public ConfigTable table() {
-        ConfigTable its = table;
-        if (its == null) {
-            its = InternalNames.without(stored.revision(), stored.table.byName());
-            table = its;
+        ConfigTable cached = table;
+        if (cached == null) {
+            cached = InternalNames.without(stored.revision(), stored.table.byName());
+            table = cached;
         }
-        return its;
+        return cached;
     }
 
     /** @param revision at most that of this state */

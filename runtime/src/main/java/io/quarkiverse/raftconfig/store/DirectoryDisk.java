@@ -91,7 +91,7 @@ record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock
 
     private static String reason(IOException e) {
         // The message of this exception begins with the path.
-        String why = e instanceof FileSystemException its ? its.getReason() : e.getMessage();
+        String why = e instanceof FileSystemException failure ? failure.getReason() : e.getMessage();
         return e.getClass().getSimpleName() + (why == null ? "" : ": " + why);
     }
 

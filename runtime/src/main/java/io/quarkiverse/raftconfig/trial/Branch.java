@@ -30,7 +30,7 @@ final class Branch {
     private Frame.Try last;
     private Frame.Try withChanges;
     private Frame.@Nullable About about;
-    private long heardAtMillis;
+    private long receivedAtMillis;
     /** Builds of which no instance was left when one was to be chosen. */
     private List<Build> missing = List.of();
 
@@ -43,7 +43,7 @@ final class Branch {
         this.wasCalled = first.step() == Step.CALL;
         this.last = first;
         this.withChanges = first;
-        this.heardAtMillis = now;
+        this.receivedAtMillis = now;
     }
 
     long trial() {
@@ -51,17 +51,17 @@ final class Branch {
     }
 
     boolean isOver(long now) {
-        return now - heardAtMillis > SILENCE_MILLIS_MAX;
+        return now - receivedAtMillis > SILENCE_MILLIS_MAX;
     }
 
     /**
      * @param links to the nodes below, in the order in which they are asked
      * @return what to send to them
      */
-    SortedMap<Long, Frame.Try> heard(long now, Frame.Try its, List<Long> links) {
-        heardAtMillis = now;
-        withChanges = its.changes() == null ? withChanges : its;
-        about = its.about() == null ? about : its.about();
+    SortedMap<Long, Frame.Try> received(long now, Frame.Try request, List<Long> links) {
+        receivedAtMillis = now;
+        withChanges = request.changes() == null ? withChanges : request;
+        about = request.about() == null ? about : request.about();
         links.forEach(link -> below.computeIfAbsent(link, it -> new LowerNode(now)));
         below.forEach((link, node) -> {
             if (!links.contains(link)) {
@@ -69,14 +69,14 @@ final class Branch {
             }
         });
         // A request between members can be overtaken by the next one.
-        if (its.step().compareTo(last.step()) > 0) {
+        if (request.step().compareTo(last.step()) > 0) {
             if (last.step() == Step.CALL) {
                 own.watches();
             }
-            last = its;
-            if (its.step() == Step.ONE) {
-                missing = its.one().stream().filter(build -> !choose(now, build, links)).toList();
-            } else if (its.step() == Step.ALL || self.isOneOfTen(its.trial())) {
+            last = request;
+            if (request.step() == Step.ONE) {
+                missing = request.one().stream().filter(build -> !choose(now, build, links)).toList();
+            } else if (request.step() == Step.ALL || self.isOneOfTen(request.trial())) {
                 begin(now);
             }
         }
@@ -111,15 +111,15 @@ final class Branch {
         }
     }
 
-    void answered(long now, long link, Frame.Tried its) {
+    void answered(long now, long link, Frame.Tried tried) {
         LowerNode node = below.get(link);
         if (node != null) {
-            node.answered(now, its);
+            node.answered(now, tried);
         }
     }
 
-    void looked(long now, HealthSample look) {
-        own.looked(now, look);
+    void sampled(long now, HealthSample sample) {
+        own.sampled(now, sample);
     }
 
     Phase phase() {

@@ -32,11 +32,11 @@ final class LowerNode {
         askedAtMillis = now;
     }
 
-    void answered(long now, Frame.Tried its) {
-        if (!isLost && (last == null || its.step().compareTo(last.step()) >= 0)) {
-            last = its;
+    void answered(long now, Frame.Tried tried) {
+        if (!isLost && (last == null || tried.step().compareTo(last.step()) >= 0)) {
+            last = tried;
             answeredAtMillis = now;
-            instances = its.step() == Step.CALL ? its.tally().asked() : instances;
+            instances = tried.step() == Step.CALL ? tried.tally().asked() : instances;
         }
     }
 
@@ -49,7 +49,7 @@ final class LowerNode {
     }
 
     /** What it gets next; null if it is lost. */
-    Frame.@Nullable Try next(long now, Frame.Try its, Frame.Try withChanges, Frame.@Nullable About about) {
+    Frame.@Nullable Try next(long now, Frame.Try request, Frame.Try withChanges, Frame.@Nullable About about) {
         if (last != null && now - answeredAtMillis > Branch.SILENCE_MILLIS_MAX) {
             isLost = true;
         }
@@ -57,9 +57,10 @@ final class LowerNode {
             return null;
         }
         // Not before it has answered: it may be of an earlier version, and then its silence would mean nothing.
-        boolean needsChanges = last != null && last.step() != its.step() && isAsked(its.step()) && its.step() != Step.CALL;
+        boolean needsChanges = last != null && last.step() != request.step() && isAsked(request.step())
+                && request.step() != Step.CALL;
         hasValues |= needsChanges;
-        return new Frame.Try(its.trial(), its.step(), its.revision(), its.leftOut(), one,
+        return new Frame.Try(request.trial(), request.step(), request.revision(), request.leftOut(), one,
                 needsChanges ? withChanges.changes() : null, last == null || needsChanges ? about : null);
     }
 
@@ -68,20 +69,20 @@ final class LowerNode {
     }
 
     Tally tally(long now, Step step) {
-        Frame.Tried its = last;
-        if (its == null) {
+        Frame.Tried tried = last;
+        if (tried == null) {
             return isLost ? Tally.NOBODY : now - askedAtMillis <= ANSWER_MILLIS_MAX ? Tally.open(1) : Tally.UNABLE;
         } else if (isLost) {
-            return hasValues ? lost(its, step) : Tally.NOBODY;
-        } else if (its.step() == step) {
-            return its.tally();
+            return hasValues ? lost(tried, step) : Tally.NOBODY;
+        } else if (tried.step() == step) {
+            return tried.tally();
         }
         return isAsked(step) ? Tally.open(1) : Tally.NOBODY;
     }
 
-    private Tally lost(Frame.Tried its, Step step) {
-        if (its.step() == step) {
-            return its.tally().lost(LOST);
+    private Tally lost(Frame.Tried tried, Step step) {
+        if (tried.step() == step) {
+            return tried.tally().lost(LOST);
         }
         long asked = step == Step.ONE ? one.size() : step == Step.ALL ? instances : Math.min(1, instances);
         return new Tally(0, 0, 0, asked, 0, 0, List.of(),

@@ -48,26 +48,26 @@ public final class Participant {
      *
      * @param below the connections to all nodes below, in the order in which they are to be asked. A number is never used again
      */
-    public Reaction heard(long now, Frame.Try its, List<Long> below) {
+    public Reaction heard(long now, Frame.Try request, List<Long> below) {
         timePassed(now);
         Branch branch = present;
-        if (its.step() == Step.OVER) {
-            if (branch != null && branch.trial() == its.trial()) {
+        if (request.step() == Step.OVER) {
+            if (branch != null && branch.trial() == request.trial()) {
                 present = null;
             }
-            end(its.trial());
+            end(request.trial());
             SortedMap<Long, Frame.Try> all = new TreeMap<>();
-            below.forEach(link -> all.put(link, its));
-            return new Reaction(new Frame.Tried(its.trial(), Step.OVER, Tally.NOBODY), all);
-        } else if (ended.contains(its.trial())) {
-            return only(its, Tally.UNABLE);
-        } else if (branch != null && branch.trial() != its.trial()) {
-            return only(its, busy());
+            below.forEach(link -> all.put(link, request));
+            return new Reaction(new Frame.Tried(request.trial(), Step.OVER, Tally.NOBODY), all);
+        } else if (ended.contains(request.trial())) {
+            return only(request, Tally.UNABLE);
+        } else if (branch != null && branch.trial() != request.trial()) {
+            return only(request, busy());
         } else if (branch == null) {
-            branch = new Branch(now, self, its, declares);
+            branch = new Branch(now, self, request, declares);
             present = branch;
         }
-        SortedMap<Long, Frame.Try> send = branch.heard(now, its, below);
+        SortedMap<Long, Frame.Try> send = branch.received(now, request, below);
         return new Reaction(branch.answer(now), send);
     }
 
@@ -76,8 +76,8 @@ public final class Participant {
                 new Voice(self.node(), self.build().application(), Vote.OBJECTED, "tries other values at present"));
     }
 
-    private static Reaction only(Frame.Try its, Tally tally) {
-        return new Reaction(new Frame.Tried(its.trial(), its.step(), tally), Collections.emptySortedMap());
+    private static Reaction only(Frame.Try request, Tally tally) {
+        return new Reaction(new Frame.Tried(request.trial(), request.step(), tally), Collections.emptySortedMap());
     }
 
     private void end(long trial) {
@@ -90,17 +90,17 @@ public final class Participant {
     }
 
     /** Handles the answer of a node below. */
-    public void answered(long now, long link, Frame.Tried its) {
+    public void answered(long now, long link, Frame.Tried tried) {
         Branch branch = present;
-        if (branch != null && branch.trial() == its.trial()) {
-            branch.answered(now, link, its);
+        if (branch != null && branch.trial() == tried.trial()) {
+            branch.answered(now, link, tried);
         }
     }
 
     /** The application of this node has looked at itself. */
-    public void looked(long now, HealthSample look) {
+    public void looked(long now, HealthSample sample) {
         if (present != null) {
-            present.looked(now, look);
+            present.sampled(now, sample);
         }
     }
 

@@ -10,11 +10,11 @@ import io.quarkiverse.raftconfig.follow.Tally.Vote;
 /** The application of this node in one trial. It tries the values only if it was well before. */
 final class Subject {
     /** An application that can't even look at itself is not fine. Longer than one look. */
-    private static final long LOOK_AGE_MILLIS_MAX = 5_000;
+    private static final long SAMPLE_AGE_MILLIS_MAX = 5_000;
 
     private final LocalInstance self;
     private @Nullable HealthSample last;
-    private long lookedAtMillis;
+    private long sampledAtMillis;
     private boolean wasReady;
     private boolean isTrying;
     private long triesSinceMillis;
@@ -44,16 +44,16 @@ final class Subject {
     }
 
     /** Two bad looks in a row are an objection: one may have another cause. */
-    void looked(long now, HealthSample look) {
+    void sampled(long now, HealthSample sample) {
         boolean isSecond = isTrying && last != null && last.problem() != null && last.beganAtMillis() >= triesSinceMillis;
-        if (isSecond && look.problem() != null && objection == null) {
-            objection = look.problem();
+        if (isSecond && sample.problem() != null && objection == null) {
+            objection = sample.problem();
         }
-        if (isTrying && look.beganAtMillis() >= triesSinceMillis && look.hasSeenWork() && use == Use.IDLE) {
+        if (isTrying && sample.beganAtMillis() >= triesSinceMillis && sample.hasSeenWork() && use == Use.IDLE) {
             use = Use.AT_WORK;
         }
-        last = look;
-        lookedAtMillis = now;
+        last = sample;
+        sampledAtMillis = now;
     }
 
     /** From now on, others use the values. */
@@ -84,10 +84,10 @@ final class Subject {
         } else if (objection != null) {
             return withUse(Tally.of(self.build(), voice(Vote.OBJECTED, objection)));
         }
-        HealthSample its = last;
-        boolean isFine = its != null && its.problem() == null && its.beganAtMillis() >= triesSinceMillis
-                && now - lookedAtMillis <= LOOK_AGE_MILLIS_MAX;
-        return withUse(Tally.of(self.build(), voice(isFine ? Vote.FINE : Vote.OPEN, its == null ? "" : its.by())));
+        HealthSample sample = last;
+        boolean isFine = sample != null && sample.problem() == null && sample.beganAtMillis() >= triesSinceMillis
+                && now - sampledAtMillis <= SAMPLE_AGE_MILLIS_MAX;
+        return withUse(Tally.of(self.build(), voice(isFine ? Vote.FINE : Vote.OPEN, sample == null ? "" : sample.by())));
     }
 
     private Voice voice(Vote vote, String text) {

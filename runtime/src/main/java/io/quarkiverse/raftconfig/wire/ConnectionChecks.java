@@ -59,7 +59,7 @@ final class ConnectionChecks {
         checkedAtMillis = now;
         nextCheck = session.loop.schedule(session.settings.checkMillisMax(), this::check);
         for (PeerConnection connection : session.peers.connections()) {
-            long silentMillis = now - connection.heardAtMillis();
+            long silentMillis = now - connection.receivedAtMillis();
             if (silentMillis >= session.settings.silenceMillisMax() && !late) {
                 connection.close("nothing was heard of it for " + silentMillis + " ms");
             } else {

@@ -125,7 +125,7 @@ final class Guard {
         strangers.values().stream().reduce((first, next) -> next.givesWayBefore(first) ? next : first).ifPresent(first -> {
             admitted(first.channel.remoteAddress());
             cutOff(first.channel, "too many connections have not shown a peer's identity yet");
-            log.crowded(loop.nowMillis(), strangersMax);
+            log.overloaded(loop.nowMillis(), strangersMax);
         });
     }
 

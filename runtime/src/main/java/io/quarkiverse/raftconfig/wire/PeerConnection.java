@@ -71,7 +71,7 @@ final class PeerConnection {
     private final Map<Long, Waiting> waiting = new TreeMap<>();
     private long lastCorrelation;
     private int unanswered;
-    private long heardAtMillis;
+    private long receivedAtMillis;
     private long pingedAtMillis;
     /** Whether this end has sent nothing since the last check, except pings. */
     private boolean isQuiet;
@@ -105,10 +105,10 @@ final class PeerConnection {
         this.requests = new SendQueue(session, onWrite);
         this.snapshots = new SendQueue(session, onWrite);
         raft.attach(raftStream);
-        this.heardAtMillis = session.loop.nowMillis();
-        this.pingedAtMillis = heardAtMillis;
+        this.receivedAtMillis = session.loop.nowMillis();
+        this.pingedAtMillis = receivedAtMillis;
         http.pingHandler(ping -> {
-            heardAtMillis = session.loop.nowMillis();
+            receivedAtMillis = session.loop.nowMillis();
             // HTTP/2 has answered it.
             isQuiet = false;
         });
@@ -139,8 +139,8 @@ final class PeerConnection {
         return process == peerProcess ? null : Refusal.SECOND_PROCESS;
     }
 
-    long heardAtMillis() {
-        return heardAtMillis;
+    long receivedAtMillis() {
+        return receivedAtMillis;
     }
 
     long pingedAtMillis() {
@@ -205,7 +205,7 @@ final class PeerConnection {
         if (closed) {
             return;
         }
-        heardAtMillis = session.loop.nowMillis();
+        receivedAtMillis = session.loop.nowMillis();
         try {
             reader.read(bytes.getBytes());
         } catch (UnknownFormatException e) {
@@ -325,7 +325,7 @@ final class PeerConnection {
     void ping(Runnable alive) {
         pingedAtMillis = session.loop.nowMillis();
         http.ping(Buffer.buffer(new byte[PING_BYTES])).onSuccess(pong -> {
-            heardAtMillis = session.loop.nowMillis();
+            receivedAtMillis = session.loop.nowMillis();
             alive.run();
         });
     }

@@ -12,19 +12,19 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
  */
 final class UnidentifiedConnectionLog {
     /** The port may stay crowded: it is logged again after this time. */
-    private static final long CROWD_PAUSE_MILLIS = 60_000;
+    private static final long OVERLOAD_LOG_INTERVAL_MILLIS = 60_000;
 
     /** Within this time, each problem of strangers is logged once, in a limited number of lines. */
-    private static final long STRANGERS_PAUSE_MILLIS = 600_000;
-    private static final int STRANGERS_LOGGED_MAX = 10;
+    private static final long REJECTION_WINDOW_MILLIS = 600_000;
+    private static final int REJECTIONS_LOGGED_MAX = 10;
 
     private final String self;
     private final String port;
     private final String setting;
-    private final Set<String> strangers = new HashSet<>();
-    private long strangersAreNewsAtMillis = Long.MIN_VALUE;
-    private long crowdIsNewsAtMillis = Long.MIN_VALUE;
-    private int cutOff;
+    private final Set<String> loggedRejections = new HashSet<>();
+    private long windowEndsAtMillis = Long.MIN_VALUE;
+    private long nextOverloadLogAtMillis = Long.MIN_VALUE;
+    private int closedSinceLogged;
 
     /**
      * @param port how people call the port
@@ -38,22 +38,22 @@ final class UnidentifiedConnectionLog {
 
     /** The other end could not prove that it may connect. */
     void rejected(long nowMillis, String host, String problem) {
-        if (nowMillis >= strangersAreNewsAtMillis) {
-            strangersAreNewsAtMillis = nowMillis + STRANGERS_PAUSE_MILLIS;
-            strangers.clear();
+        if (nowMillis >= windowEndsAtMillis) {
+            windowEndsAtMillis = nowMillis + REJECTION_WINDOW_MILLIS;
+            loggedRejections.clear();
         }
-        if (strangers.size() < STRANGERS_LOGGED_MAX && strangers.add(host + " " + problem)) {
+        if (loggedRejections.size() < REJECTIONS_LOGGED_MAX && loggedRejections.add(host + " " + problem)) {
             RaftConfigLog.LOG.strangerNotTrusted(self, host, port, problem);
         }
     }
 
     /** Too many unidentified connections are open: one more of them was closed. */
-    void crowded(long nowMillis, int strangersMax) {
-        cutOff++;
-        if (nowMillis >= crowdIsNewsAtMillis) {
-            RaftConfigLog.LOG.portCrowded(self, strangersMax, port, cutOff, setting);
-            crowdIsNewsAtMillis = nowMillis + CROWD_PAUSE_MILLIS;
-            cutOff = 0;
+    void overloaded(long nowMillis, int strangersMax) {
+        closedSinceLogged++;
+        if (nowMillis >= nextOverloadLogAtMillis) {
+            RaftConfigLog.LOG.portCrowded(self, strangersMax, port, closedSinceLogged, setting);
+            nextOverloadLogAtMillis = nowMillis + OVERLOAD_LOG_INTERVAL_MILLIS;
+            closedSinceLogged = 0;
         }
     }
 }

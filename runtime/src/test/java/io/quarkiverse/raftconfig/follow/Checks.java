@@ -52,12 +52,13 @@ final class Checks {
     /** A follower notices soon that nobody confirms the state of its source any more. It only stays to get a later state. */
     void leavesWhoIsCutOff(Follower follower) {
         Node source = follower.source();
-        FeedStatus its = source == null || !follower.hearsSource() ? null : source.serving.standing();
-        if (its == null || tree.now() - its.confirmedAtMillis() < Timing.AGE_MILLIS_MAX + 3_000) {
+        FeedStatus remote = source == null || !follower.hearsSource() ? null : source.serving.standing();
+        if (remote == null || tree.now() - remote.confirmedAtMillis() < Timing.AGE_MILLIS_MAX + 3_000) {
             return;
         }
-        FeedStatus mine = follower.standing();
-        require(mine == null || (mine.cluster().equals(its.cluster()) && mine.state().revision() < its.state().revision()),
+        FeedStatus local = follower.standing();
+        require(local == null
+                || (local.cluster().equals(remote.cluster()) && local.state().revision() < remote.state().revision()),
                 "a follower stays with a source that is cut off", follower);
     }
 

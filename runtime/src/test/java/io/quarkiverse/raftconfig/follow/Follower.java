@@ -130,7 +130,7 @@ final class Follower extends Node {
 
     @Override
     void receivedFromAbove(Link link, Frame frame) {
-        FeedStatus mine = standing();
+        FeedStatus ownStatus = standing();
         if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
             Consumer<Reply> asker = reply -> link.sendUp(new Frame.Answer(ask.id(), reply));
             if (check.build().equals(build)) {
@@ -140,14 +140,14 @@ final class Follower extends Node {
             }
             return;
         } else if (frame instanceof Frame.Alive alive) {
-            boolean isBehind = mine != null && mine.cluster().equals(alive.cluster())
-                    && alive.revision() < mine.state().revision();
+            boolean isBehind = ownStatus != null && ownStatus.cluster().equals(alive.cluster())
+                    && alive.revision() < ownStatus.state().revision();
             if (isBehind) {
                 tree.count("sources behind");
             }
         } else if (frame instanceof Frame.Part part && !link.hasBegun) {
             link.hasBegun = true;
-            if (mine != null && part.bytes().toArray()[1] != 1) {
+            if (ownStatus != null && part.bytes().toArray()[1] != 1) {
                 tree.count("resumes");
             }
         }

@@ -37,15 +37,15 @@ final class Member extends Node {
     }
 
     void committed() {
-        Truth.Cluster its = cluster;
-        PublishedState newest = its.newest();
+        Truth.Cluster current = cluster;
+        PublishedState newest = current.newest();
         if (hearsLeader()) {
-            tree.time.schedule(isLeader() ? 0 : lagMillis * 1000, () -> apply(its, newest));
+            tree.time.schedule(isLeader() ? 0 : lagMillis * 1000, () -> apply(current, newest));
         }
     }
 
-    private void apply(Truth.Cluster its, PublishedState next) {
-        if (isUp && cluster == its && next.lastApplied() > state.lastApplied()) {
+    private void apply(Truth.Cluster current, PublishedState next) {
+        if (isUp && cluster == current && next.lastApplied() > state.lastApplied()) {
             state = next;
             publish();
         }
@@ -88,21 +88,21 @@ final class Member extends Node {
             if (!hearsLeader()) {
                 return;
             }
-            Truth.Cluster its = cluster;
+            Truth.Cluster current = cluster;
             Question question = ask.question();
-            if (question instanceof Question.Write write && !write.cluster().equals(its.id)) {
+            if (question instanceof Question.Write write && !write.cluster().equals(current.id)) {
                 answer(ask.ticket(), new Reply.Failed(Reply.QuestionFailure.OUTCOME_UNKNOWN, "it began in another cluster"));
             } else if (question instanceof Question.Write write) {
                 InSession command = (InSession) CommandCodec.decode(write.command().toArray());
                 Outcome outcome = tree.truth.apply(command, tree.now());
                 tree.committed();
-                Place place = new Place(its.id, its.newest().revision());
+                Place place = new Place(current.id, current.newest().revision());
                 answer(ask.ticket(), new Reply.Written(place, Bytes.wrap(OutcomeCodec.encode(outcome)), Verdicts.NOT_ASKED));
             } else if (question instanceof Question.Read read) {
                 if (read.command() != null) {
                     tree.count("dry runs");
                 }
-                answer(ask.ticket(), new Reply.ReadAt(new Place(its.id, its.newest().revision()), Verdicts.NOT_ASKED));
+                answer(ask.ticket(), new Reply.ReadAt(new Place(current.id, current.newest().revision()), Verdicts.NOT_ASKED));
             }
         });
     }

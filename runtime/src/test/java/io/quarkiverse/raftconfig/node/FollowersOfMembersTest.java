@@ -93,7 +93,7 @@ class FollowersOfMembersTest {
 
         // when a node joins, and its application starts
         NodeId joiner = new NodeId("n4");
-        cluster.with(its -> TestSettings.with(its, new MembershipSettings(true, List.of("n1:7420"), null, 3, 0, 0)));
+        cluster.with(base -> TestSettings.with(base, new MembershipSettings(true, List.of("n1:7420"), null, 3, 0, 0)));
         cluster.startJoiner(joiner);
         cluster.time().passMillis(10_000);
         assertThat(check(members.get(0)).verdicts().unchecked()).containsExactly("unknown");

@@ -23,7 +23,7 @@ class GoneMembersTest {
     private static final List<String> FOUNDERS = List.of("n1:7420", "n2:7420", "n3:7420");
 
     private final VirtualCluster cluster = new VirtualCluster(3, 1)
-            .with(its -> TestSettings.with(its, new MembershipSettings(true, FOUNDERS, null, 3, 0, GONE_MILLIS)));
+            .with(base -> TestSettings.with(base, new MembershipSettings(true, FOUNDERS, null, 3, 0, GONE_MILLIS)));
 
     @BeforeEach
     void foundByThree() {
@@ -33,10 +33,10 @@ class GoneMembersTest {
     }
 
     private void addLearner(NodeId node) {
-        cluster.with(its -> TestSettings.with(its, new MembershipSettings(true, FOUNDERS, node + ":7420", 3, 0, GONE_MILLIS)));
+        cluster.with(it -> TestSettings.with(it, new MembershipSettings(true, FOUNDERS, node + ":7420", 3, 0, GONE_MILLIS)));
         cluster.startJoiner(node);
         // The others only list the members.
-        cluster.with(its -> TestSettings.with(its, new MembershipSettings(true, List.of(), null, 3, 0, GONE_MILLIS)));
+        cluster.with(base -> TestSettings.with(base, new MembershipSettings(true, List.of(), null, 3, 0, GONE_MILLIS)));
         cluster.await(() -> place(node) == Place.LEARNER);
     }
 

@@ -28,7 +28,7 @@ class JoiningTest {
     void takesInWhoAsksAndMakesVotersUpToAsManyAsAreToBe() {
         // given a cluster of one that is to have three voters, and a value
         VirtualCluster cluster = new VirtualCluster(1, 1)
-                .with(its -> TestSettings.with(its, new MembershipSettings(true, List.of("n1:7420"), null, 3, 0, 0)));
+                .with(base -> TestSettings.with(base, new MembershipSettings(true, List.of("n1:7420"), null, 3, 0, 0)));
         cluster.startAll();
         cluster.awaitLeader();
         cluster.get(cluster.put(N1, "a", "1"));
@@ -96,7 +96,7 @@ class JoiningTest {
             cluster.get(cluster.put(N1, "large", "x".repeat(60_000) + i));
         }
         cluster.get(cluster.put(N1, "a", "new"));
-        return cluster.with(its -> TestSettings.with(its,
+        return cluster.with(base -> TestSettings.with(base,
                 new MembershipSettings(true, List.of("n1:7420", "n2:7420", "n3:7420"), "n4:7420", 0, 0, 0)));
     }
 
@@ -104,7 +104,7 @@ class JoiningTest {
     void takesTheLearnerThatCanBecomeAVoter() {
         // given three voters, which is the configured number, and two learners, the first with a hung disk
         VirtualCluster cluster = new VirtualCluster(3, 1)
-                .with(its -> TestSettings.with(its,
+                .with(base -> TestSettings.with(base,
                         new MembershipSettings(true, List.of("n1:7420", "n2:7420", "n3:7420"), "unused:1", 3, 0, 0)));
         cluster.startAll();
         NodeId leader = cluster.awaitLeader();
@@ -130,7 +130,7 @@ class JoiningTest {
         // given three nodes, of which the first was removed, and still runs
         VirtualCluster cluster = VirtualCluster.running(3, 1);
         cluster.get(change(cluster, cluster.leader(), List.of(N2, N3)));
-        cluster.with(its -> TestSettings.with(its,
+        cluster.with(base -> TestSettings.with(base,
                 new MembershipSettings(true, List.of("n1:7420", "n2:7420", "n3:7420"), "n4:7420", 0, 0, 0)));
 
         // when a node that knows all three asks to join, then it is admitted
@@ -144,7 +144,7 @@ class JoiningTest {
         // given a leader that is cut off from the others, and takes a node in
         VirtualCluster cluster = VirtualCluster.running(3, 1);
         NodeId leader = cluster.leader();
-        cluster.with(its -> TestSettings.with(its,
+        cluster.with(base -> TestSettings.with(base,
                 new MembershipSettings(true, List.of("n1:7420", "n2:7420", "n3:7420"), "n4:7420", 0, 0, 0)));
         cluster.network().isolate(Set.of(leader, N4));
         cluster.startJoiner(N4);
@@ -177,7 +177,7 @@ class JoiningTest {
 
         // when another one joins
         cluster.with(
-                its -> TestSettings.with(its, new MembershipSettings(true, List.of(leader + ":7420"), "n4:7420", 0, 0, 0)));
+                base -> TestSettings.with(base, new MembershipSettings(true, List.of(leader + ":7420"), "n4:7420", 0, 0, 0)));
         cluster.startJoiner(N4);
         cluster.await(() -> cluster.node(N4).status().caughtUp());
 
@@ -189,7 +189,7 @@ class JoiningTest {
     void saysWhyANodeIsNotTakenIn() {
         // given three nodes, and one that asks under the name of a member that is down
         VirtualCluster cluster = VirtualCluster.running(3, 1)
-                .with(its -> TestSettings.with(its,
+                .with(base -> TestSettings.with(base,
                         new MembershipSettings(true, List.of("n1:7420", "n2:7420", "n3:7420"), null, 0, 0, 0)));
         NodeId taken = cluster.follower();
         cluster.crash(taken);
@@ -224,7 +224,7 @@ class JoiningTest {
         VirtualCluster cluster = VirtualCluster.running(3, 1);
         NodeId follower = cluster.follower();
         cluster.with(
-                its -> TestSettings.with(its, new MembershipSettings(true, List.of(follower + ":7420"), "n4:7420", 0, 0, 0)));
+                base -> TestSettings.with(base, new MembershipSettings(true, List.of(follower + ":7420"), "n4:7420", 0, 0, 0)));
 
         // when a node asks there
         cluster.startJoiner(N4);
@@ -239,18 +239,18 @@ class JoiningTest {
     void takesItsPlaceAgainWhereverItComesBack() {
         // given a learner that joined through a follower, and has lost its disk
         VirtualCluster cluster = new VirtualCluster(3, 1);
-        cluster.with(its -> TestSettings.with(its, new MembershipSettings(true, List.of(), null, 0, 5_000, 0)));
+        cluster.with(base -> TestSettings.with(base, new MembershipSettings(true, List.of(), null, 0, 5_000, 0)));
         cluster.startAll();
         cluster.awaitLeader();
         String follower = cluster.follower() + ":7420";
-        cluster.with(its -> TestSettings.with(its, new MembershipSettings(true, List.of(follower), "n4:7420", 0, 5_000, 0)));
+        cluster.with(base -> TestSettings.with(base, new MembershipSettings(true, List.of(follower), "n4:7420", 0, 5_000, 0)));
         cluster.startJoiner(N4);
         cluster.await(() -> cluster.node(N4).status().caughtUp());
         cluster.crash(N4);
 
         // when it comes back at another address, of which only that follower hears
         cluster.network().moved(N4, "new4:7420");
-        cluster.with(its -> TestSettings.with(its, new MembershipSettings(true, List.of(follower), "new4:7420", 0, 5_000, 0)));
+        cluster.with(it -> TestSettings.with(it, new MembershipSettings(true, List.of(follower), "new4:7420", 0, 5_000, 0)));
         cluster.startJoiner(N4);
         cluster.time().passMillis(30_000);
 
@@ -286,7 +286,7 @@ class JoiningTest {
     void findEachOtherThoughAllHaveMoved() {
         // given three voters without a list, all of which are stopped
         VirtualCluster cluster = new VirtualCluster(1, 1)
-                .with(its -> TestSettings.with(its, new MembershipSettings(true, List.of("n1:7420"), "n1:7420", 3, 0, 0)));
+                .with(base -> TestSettings.with(base, new MembershipSettings(true, List.of("n1:7420"), "n1:7420", 3, 0, 0)));
         cluster.startAll();
         cluster.awaitLeader();
         join(cluster, N2, 3);
@@ -298,7 +298,7 @@ class JoiningTest {
 
         // when each has a new address, and knows where to ask
         all.forEach(node -> cluster.network().moved(node, "new-" + node + ":7420"));
-        cluster.with(its -> TestSettings.with(its,
+        cluster.with(base -> TestSettings.with(base,
                 new MembershipSettings(true, List.of("new-n1:7420", "new-n2:7420", "new-n3:7420"), null, 3, 0, 0)));
         all.forEach(cluster::restartJoiner);
 
@@ -311,7 +311,7 @@ class JoiningTest {
     void promotesOthersThanWhoIsNotWhereItSays() {
         // given a cluster of one that is to have three voters
         VirtualCluster cluster = new VirtualCluster(1, 1)
-                .with(its -> TestSettings.with(its, new MembershipSettings(true, List.of(), "n1:7420", 3, 0, 0)));
+                .with(base -> TestSettings.with(base, new MembershipSettings(true, List.of(), "n1:7420", 3, 0, 0)));
         cluster.startAll();
         cluster.awaitLeader();
 
@@ -347,7 +347,7 @@ class JoiningTest {
     void promotesNobodyWhoIsNotWhereItSays() {
         // given a cluster of one that is to have two voters
         VirtualCluster cluster = new VirtualCluster(1, 1)
-                .with(its -> TestSettings.with(its, new MembershipSettings(true, List.of(), null, 2, 0, 0)));
+                .with(base -> TestSettings.with(base, new MembershipSettings(true, List.of(), null, 2, 0, 0)));
         cluster.startAll();
         cluster.awaitLeader();
 
@@ -391,7 +391,7 @@ class JoiningTest {
 
     /** @param voters the configured number */
     private static void join(VirtualCluster cluster, NodeId joiner, int voters) {
-        cluster.with(its -> TestSettings.with(its,
+        cluster.with(base -> TestSettings.with(base,
                 new MembershipSettings(true, List.of("n1:7420"), joiner + ":7420", voters, 0, 0)));
         cluster.startJoiner(joiner);
         cluster.await(() -> cluster.node(joiner).status().caughtUp());

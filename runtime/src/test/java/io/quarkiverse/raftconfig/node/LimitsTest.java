@@ -152,8 +152,9 @@ class LimitsTest {
     void keysExpireThoughALeadersClockWasAhead() {
         // given a store that remembers one key, written by a leader whose wall clock was a year ahead
         VirtualCluster cluster = new VirtualCluster(3, 1)
-                .with(its -> TestSettings.with(TestSettings.of(its.raft(), its.members(),
-                        its.snapshotEntries(), its.snapshotBytes(), its.inFlightMax(), 1, KEY_AGE_MILLIS), THREE_PROPERTIES));
+                .with(base -> TestSettings.with(TestSettings.of(base.raft(), base.members(),
+                        base.snapshotEntries(), base.snapshotBytes(), base.inFlightMax(), 1, KEY_AGE_MILLIS),
+                        THREE_PROPERTIES));
         cluster.startAll();
         NodeId ahead = cluster.awaitLeader();
         cluster.loop(ahead).jumpWall(Duration.ofDays(365).toMillis());
@@ -174,9 +175,9 @@ class LimitsTest {
     @Test
     void whatAPeerHasUnderWayOfOneKindDoesNotKeepItFromAnother() {
         // given a cluster that allows one write and one read per node at a time
-        VirtualCluster cluster = new VirtualCluster(3, 1).with(its -> TestSettings.with(
-                TestSettings.of(its.raft(), its.members(),
-                        its.snapshotEntries(), its.snapshotBytes(), 1, its.idempotencyKeysMax(), KEY_AGE_MILLIS),
+        VirtualCluster cluster = new VirtualCluster(3, 1).with(base -> TestSettings.with(
+                TestSettings.of(base.raft(), base.members(),
+                        base.snapshotEntries(), base.snapshotBytes(), 1, base.idempotencyKeysMax(), KEY_AGE_MILLIS),
                 THREE_PROPERTIES));
         cluster.startAll();
         cluster.awaitLeader();
@@ -199,8 +200,8 @@ class LimitsTest {
 
     private static VirtualCluster limited(StoreLimits limits) {
         VirtualCluster cluster = new VirtualCluster(3, 1)
-                .with(its -> TestSettings.with(TestSettings.of(its.raft(), its.members(),
-                        its.snapshotEntries(), its.snapshotBytes(), its.inFlightMax(), its.idempotencyKeysMax(),
+                .with(base -> TestSettings.with(TestSettings.of(base.raft(), base.members(),
+                        base.snapshotEntries(), base.snapshotBytes(), base.inFlightMax(), base.idempotencyKeysMax(),
                         KEY_AGE_MILLIS), limits));
         cluster.startAll();
         cluster.awaitLeader();

@@ -31,7 +31,7 @@ class LostDisksTest {
     /** @param afterMillis for how long a lost one must not have been seen */
     private static VirtualCluster thatReplaces(int nodes, int afterMillis) {
         VirtualCluster cluster = new VirtualCluster(nodes, 1)
-                .with(its -> TestSettings.with(its, new MembershipSettings(true, List.of(), null, 0, afterMillis, 0)));
+                .with(base -> TestSettings.with(base, new MembershipSettings(true, List.of(), null, 0, afterMillis, 0)));
         cluster.startAll();
         cluster.awaitLeader();
         return cluster;

@@ -467,7 +467,7 @@ class MembershipOfNodesTest {
         // given a learner that did not know its own address, and is down
         VirtualCluster cluster = VirtualCluster.running(3, 1);
         NodeId leader = cluster.leader();
-        cluster.with(its -> TestSettings.with(its, new MembershipSettings(true, List.of(leader + ":7420"), null, 0, 0, 0)));
+        cluster.with(base -> TestSettings.with(base, new MembershipSettings(true, List.of(leader + ":7420"), null, 0, 0, 0)));
         cluster.startJoiner(N4);
         cluster.await(() -> cluster.node(N4).status().caughtUp());
         cluster.crash(N4);

@@ -48,15 +48,16 @@ class SnapshotInstallTest {
     private int written;
 
     /** A snapshot every twenty entries, of which no tail is kept; it goes in several chunks. */
-    private static NodeSettings withShortLogs(NodeSettings its) {
-        return withTail(its, 0);
+    private static NodeSettings withShortLogs(NodeSettings base) {
+        return withTail(base, 0);
     }
 
-    private static NodeSettings withTail(NodeSettings its, int entries) {
+    private static NodeSettings withTail(NodeSettings base, int entries) {
         RaftSettings raft = new RaftSettings(1000, 100, 10_000, 4, 10_000, 64 << 20, entries, 1 << 20);
         return TestSettings.withSnapshotChunks(TestSettings
-                .with(TestSettings.of(raft, its.members(), 20, its.snapshotBytes(), its.inFlightMax(), its.idempotencyKeysMax(),
-                        its.idempotencyAgeMillis()), new HistoryLimits(10, Long.MAX_VALUE, Long.MAX_VALUE)),
+                .with(TestSettings.of(raft, base.members(), 20, base.snapshotBytes(), base.inFlightMax(),
+                        base.idempotencyKeysMax(), base.idempotencyAgeMillis()),
+                        new HistoryLimits(10, Long.MAX_VALUE, Long.MAX_VALUE)),
                 CHUNK_BYTES);
     }
 
@@ -276,7 +277,7 @@ class SnapshotInstallTest {
     @Test
     void beginsAnewWithTheNewestWhenTheOneThatWasBegunIsGone() {
         // given a leader that keeps a tail of the log, and a receiver that crashes in the middle
-        cluster = new VirtualCluster(3, 1).with(its -> withTail(its, 70));
+        cluster = new VirtualCluster(3, 1).with(base -> withTail(base, 70));
         oneIsAway();
         write(100);
         loseChunks((receiver, chunk) -> chunk.offset() >= 3 * CHUNK_BYTES);

@@ -88,8 +88,8 @@ class SnapshotsTest {
         RaftSettings defaults = RaftSettings.DEFAULTS;
         RaftSettings raft = new RaftSettings(defaults.electionTimeoutMillis(), defaults.heartbeatIntervalMillis(), 16 << 10,
                 defaults.inFlightMessagesMax(), 64 << 10, 256 << 10);
-        VirtualCluster cluster = new VirtualCluster(3, 1).with(its -> TestSettings.of(raft, its.members(), 10_000, 16 << 10,
-                its.inFlightMax(), its.idempotencyKeysMax(), its.idempotencyAgeMillis()));
+        VirtualCluster cluster = new VirtualCluster(3, 1).with(base -> TestSettings.of(raft, base.members(), 10_000, 16 << 10,
+                base.inFlightMax(), base.idempotencyKeysMax(), base.idempotencyAgeMillis()));
         cluster.startAll();
         cluster.awaitLeader();
         cluster.crash(cluster.follower());

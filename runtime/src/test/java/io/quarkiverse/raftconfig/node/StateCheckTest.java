@@ -144,10 +144,10 @@ class StateCheckTest {
     @Test
     void aSnapshotOfAnEarlierRevisionIsTaken() {
         // given a node with a wrong state that has one revision more than the right one
-        VirtualCluster cluster = new VirtualCluster(3, 1).with(its -> TestSettings.of(
-                new RaftSettings(1000, 100, 512 << 10, 64, 4 << 20, 256L << 20, 0, 1 << 20), its.members(), 20,
-                its.snapshotBytes(),
-                its.inFlightMax(), its.idempotencyKeysMax(), its.idempotencyAgeMillis()));
+        VirtualCluster cluster = new VirtualCluster(3, 1).with(base -> TestSettings.of(
+                new RaftSettings(1000, 100, 512 << 10, 64, 4 << 20, 256L << 20, 0, 1 << 20), base.members(), 20,
+                base.snapshotBytes(),
+                base.inFlightMax(), base.idempotencyKeysMax(), base.idempotencyAgeMillis()));
         cluster.startAll();
         cluster.awaitLeader();
         cluster.get(cluster.put(N1, "a", "1"));
@@ -175,9 +175,9 @@ class StateCheckTest {
     @Test
     void aNodeWhoseStateIsReplacedLateComesBack() {
         // given a node with a wrong state that no snapshot reaches, while more is written than its log may hold
-        VirtualCluster cluster = new VirtualCluster(3, 1).with(its -> TestSettings.of(
-                new RaftSettings(1000, 100, 1_000, 4, 10_000, 8_000, 0, 1 << 20), its.members(), 20, its.snapshotBytes(),
-                its.inFlightMax(), its.idempotencyKeysMax(), its.idempotencyAgeMillis()));
+        VirtualCluster cluster = new VirtualCluster(3, 1).with(base -> TestSettings.of(
+                new RaftSettings(1000, 100, 1_000, 4, 10_000, 8_000, 0, 1 << 20), base.members(), 20, base.snapshotBytes(),
+                base.inFlightMax(), base.idempotencyKeysMax(), base.idempotencyAgeMillis()));
         cluster.startAll();
         cluster.awaitLeader();
         cluster.get(cluster.put(N1, "a", "1"));

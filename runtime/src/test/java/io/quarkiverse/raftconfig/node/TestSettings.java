@@ -23,25 +23,25 @@ public final class TestSettings {
                 new MembershipSettings(true, List.of(), null, 0, 0, 0), NodeSettings.SNAPSHOT_CHUNK_BYTES);
     }
 
-    static NodeSettings with(NodeSettings its, MembershipSettings other) {
-        return with(its, its.history(), its.limits(), other, its.snapshotChunkBytes());
+    static NodeSettings with(NodeSettings base, MembershipSettings other) {
+        return with(base, base.history(), base.limits(), other, base.snapshotChunkBytes());
     }
 
-    static NodeSettings with(NodeSettings its, HistoryLimits other) {
-        return with(its, other, its.limits(), its.membership(), its.snapshotChunkBytes());
+    static NodeSettings with(NodeSettings base, HistoryLimits other) {
+        return with(base, other, base.limits(), base.membership(), base.snapshotChunkBytes());
     }
 
-    static NodeSettings with(NodeSettings its, StoreLimits other) {
-        return with(its, its.history(), other, its.membership(), its.snapshotChunkBytes());
+    static NodeSettings with(NodeSettings base, StoreLimits other) {
+        return with(base, base.history(), other, base.membership(), base.snapshotChunkBytes());
     }
 
-    static NodeSettings withSnapshotChunks(NodeSettings its, int bytes) {
-        return with(its, its.history(), its.limits(), its.membership(), bytes);
+    static NodeSettings withSnapshotChunks(NodeSettings base, int bytes) {
+        return with(base, base.history(), base.limits(), base.membership(), bytes);
     }
 
-    private static NodeSettings with(NodeSettings its, HistoryLimits history, StoreLimits limits, MembershipSettings membership,
-            int snapshotChunkBytes) {
-        return new NodeSettings(its.raft(), its.members(), its.snapshotEntries(), its.snapshotBytes(), its.inFlightMax(),
-                its.idempotencyKeysMax(), its.idempotencyAgeMillis(), history, limits, membership, snapshotChunkBytes);
+    private static NodeSettings with(NodeSettings base, HistoryLimits history, StoreLimits limits,
+            MembershipSettings membership, int snapshotChunkBytes) {
+        return new NodeSettings(base.raft(), base.members(), base.snapshotEntries(), base.snapshotBytes(), base.inFlightMax(),
+                base.idempotencyKeysMax(), base.idempotencyAgeMillis(), history, limits, membership, snapshotChunkBytes);
     }
 }

@@ -84,9 +84,9 @@ class UnknownCommandTest {
         cluster.time().passMillis(1_000);
         cluster.crash(old);
         append(cluster, old, cluster.disk(old).entries().size(), true);
-        cluster.with(its -> TestSettings.of(new RaftSettings(1000, 100, 1_000, 4, 10_000, 4_000), its.members(),
-                its.snapshotEntries(), its.snapshotBytes(), its.inFlightMax(), its.idempotencyKeysMax(),
-                its.idempotencyAgeMillis()));
+        cluster.with(base -> TestSettings.of(new RaftSettings(1000, 100, 1_000, 4, 10_000, 4_000), base.members(),
+                base.snapshotEntries(), base.snapshotBytes(), base.inFlightMax(), base.idempotencyKeysMax(),
+                base.idempotencyAgeMillis()));
         cluster.start(old);
         cluster.await(() -> cluster.node(old).status().degraded() != null);
 

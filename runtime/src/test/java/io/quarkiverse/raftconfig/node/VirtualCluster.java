@@ -164,12 +164,12 @@ public final class VirtualCluster {
         SimLoop loop = new SimLoop(time, () -> clocksMove.getAsBoolean());
         VirtualLanes lanes = new VirtualLanes(time, () -> 120 + random.nextLong(30));
         InMemoryRaftStore store = replica.disk.open();
-        NodeSettings its = settings.apply(TestSettings.of(SETTINGS.raft(), listed, SETTINGS.snapshotEntries(),
+        NodeSettings nodeSettings = settings.apply(TestSettings.of(SETTINGS.raft(), listed, SETTINGS.snapshotEntries(),
                 SETTINGS.snapshotBytes(), SETTINGS.inFlightMax(), SETTINGS.idempotencyKeysMax(),
                 SETTINGS.idempotencyAgeMillis()));
         loop.ofAnotherBuild(ofAnotherBuild.contains(id));
         AnotherBuild.runs(ofAnotherBuild.contains(id), () -> replica.life = new Life(loop, lanes, store,
-                RaftNode.start(its, new RaftNode.Ports(loop, lanes.lanes(), store, network.transport(loop), times),
+                RaftNode.start(nodeSettings, new RaftNode.Ports(loop, lanes.lanes(), store, network.transport(loop), times),
                         random.split())));
         return node(id);
     }

@@ -123,7 +123,7 @@ class WrongClocksTest {
     void whatIsOldExpiresThoughNodesAreRestartedOneAfterTheOther() {
         // given a cluster that keeps history for a minute
         VirtualCluster cluster = new VirtualCluster(3, 1)
-                .with(its -> TestSettings.with(its, new HistoryLimits(1_000, 60_000, Long.MAX_VALUE)));
+                .with(base -> TestSettings.with(base, new HistoryLimits(1_000, 60_000, Long.MAX_VALUE)));
         cluster.startAll();
         cluster.awaitLeader();
 

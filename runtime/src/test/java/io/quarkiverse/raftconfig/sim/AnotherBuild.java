@@ -12,10 +12,10 @@ public final class AnotherBuild {
         return RUNS.get();
     }
 
-    /** @param its whether {@code task} belongs to such a node */
-    public static void runs(boolean its, Runnable task) {
+    /** @param isAnotherBuild whether {@code task} belongs to such a node */
+    public static void runs(boolean isAnotherBuild, Runnable task) {
         boolean before = RUNS.get();
-        RUNS.set(its);
+        RUNS.set(isAnotherBuild);
         try {
             task.run();
         } finally {

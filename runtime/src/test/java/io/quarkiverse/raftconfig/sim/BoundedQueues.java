@@ -10,8 +10,8 @@ final class BoundedQueues extends Invariant {
         if (node.requireLife().store.hasFailed()) {
             return;
         }
-        SimOptions its = node.settings();
-        String fault = Insides.fault(node.requireLife().node, its.raft(), its.inFlightMax(), its.allNodes());
+        SimOptions settings = node.settings();
+        String fault = Insides.fault(node.requireLife().node, settings.raft(), settings.inFlightMax(), settings.allNodes());
         require(fault == null, () -> node + ": " + fault);
     }
 }

@@ -81,8 +81,8 @@ final class ReleasedVersion {
         byte[] bytes = command.toArray();
         boolean reads = bytes[0] < FIRST_OTHER_TYPE ? bytes[0] <= TRANSACTION_VERSION : bytes[1] <= OTHER_VERSION;
         require(reads, "a command that begins with " + bytes[0] + ", " + bytes[1]);
-        if (CommandCodec.decode(bytes) instanceof InSession its) {
-            requireReads(Bytes.wrap(CommandCodec.encode(its.write())));
+        if (CommandCodec.decode(bytes) instanceof InSession inSession) {
+            requireReads(Bytes.wrap(CommandCodec.encode(inSession.write())));
         }
     }
 

@@ -133,8 +133,8 @@ final class Scenes extends Invariant {
     private boolean isHeldByMajority(NodeStatus status, long index, DurableLog log) {
         int holders = 0;
         for (ReplicaId voter : status.membership().voters()) {
-            DurableLog its = simulation.node(voter).disk().log();
-            if (its.holds(index) && its.hashAt(index) == log.hashAt(index)) {
+            DurableLog voterLog = simulation.node(voter).disk().log();
+            if (voterLog.holds(index) && voterLog.hashAt(index) == log.hashAt(index)) {
                 holders++;
             }
         }

@@ -152,8 +152,8 @@ final class SimNetwork {
         ReplicaId here = to.self();
         ReplicaId gone = new ReplicaId(node, new StorageId(draw.nextLong(), draw.nextLong()));
         ReplicaId stranger = new ReplicaId(NoStrangers.STRANGER, new StorageId(draw.nextLong(), draw.nextLong()));
-        ClusterId theirs = new ClusterId(draw.nextLong(), draw.nextLong());
-        to.receive(hears -> hears.connected(stranger, theirs));
+        ClusterId foreignCluster = new ClusterId(draw.nextLong(), draw.nextLong());
+        to.receive(hears -> hears.connected(stranger, foreignCluster));
         for (Message message : NoStrangers.messages(stranger, here)) {
             to.receive(hears -> hears.received(message));
         }

@@ -78,13 +78,13 @@ record SimOptions(long seed, int nodes, int events, RaftSettings raft, int snaps
      * limits that clients and invariants know.
      */
     SimOptions ofNode(int number) {
-        SimOptions its = draw(Hashes.mix(seed, 22, number));
+        SimOptions drawn = draw(Hashes.mix(seed, 22, number));
         RaftSettings own = new RaftSettings(raft.electionTimeoutMillis(), raft.heartbeatIntervalMillis(),
-                its.raft.appendBytesMax(), its.raft.inFlightMessagesMax(), its.raft.inFlightBytesMax(), its.raft.logBytesMax(),
-                its.raft.tailEntriesMax(), its.raft.applyBytesMax());
-        return new SimOptions(its.seed, nodes, events, own, its.snapshotEntries, inFlightMax, its.idempotencyKeysMax,
+                drawn.raft.appendBytesMax(), drawn.raft.inFlightMessagesMax(), drawn.raft.inFlightBytesMax(),
+                drawn.raft.logBytesMax(), drawn.raft.tailEntriesMax(), drawn.raft.applyBytesMax());
+        return new SimOptions(drawn.seed, nodes, events, own, drawn.snapshotEntries, inFlightMax, drawn.idempotencyKeysMax,
                 keysAgeMillis, weather, diskMicros, clients, properties, propertiesMax, thinkMicros, faultGapMillis, keyed,
-                wallJumps, journaled, its.snapshotChunkBytes, changes);
+                wallJumps, journaled, drawn.snapshotChunkBytes, changes);
     }
 
     private static Changes changes(SplittableRandom random, int electionTimeout) {

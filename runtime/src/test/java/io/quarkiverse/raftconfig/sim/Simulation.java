@@ -286,13 +286,14 @@ final class Simulation {
     }
 
     private NodeSettings settings(SimNode node) {
-        SimOptions its = node.settings();
+        SimOptions settings = node.settings();
         boolean founds = members.containsKey(node.id());
         MembershipSettings membership = new MembershipSettings(true, founds ? List.of() : List.copyOf(members.values()),
-                node.id() + ":7420", its.changes().voters(), its.changes().replaceLostAfterMillis(), 0);
-        return new NodeSettings(its.raft(), founds ? members : Collections.emptySortedMap(), its.snapshotEntries(),
-                its.raft().logBytesMax() / 4, its.inFlightMax(), its.idempotencyKeysMax(), its.keysAgeMillis(), its.history(),
-                new StoreLimits(its.propertiesMax(), 16 << 20), membership, its.snapshotChunkBytes());
+                node.id() + ":7420", settings.changes().voters(), settings.changes().replaceLostAfterMillis(), 0);
+        return new NodeSettings(settings.raft(), founds ? members : Collections.emptySortedMap(), settings.snapshotEntries(),
+                settings.raft().logBytesMax() / 4, settings.inFlightMax(), settings.idempotencyKeysMax(),
+                settings.keysAgeMillis(), settings.history(), new StoreLimits(settings.propertiesMax(), 16 << 20), membership,
+                settings.snapshotChunkBytes());
     }
 
     /** The process is killed. */

@@ -164,8 +164,8 @@ final class StateModel extends Invariant {
     private void apply(long index, StampedCommand command) {
         timeMillis = Math.max(timeMillis, command.stamp().atMillis());
         shownMillis = command.stamp().shownMillis() == 0 ? timeMillis : command.stamp().shownMillis();
-        if (command instanceof InSession its) {
-            decideOnce(index, its);
+        if (command instanceof InSession inSession) {
+            decideOnce(index, inSession);
         } else {
             decide(command);
         }

@@ -137,7 +137,7 @@ class ReplicasTest {
 
     private static Command withoutSession(byte[] bytes) {
         Command command = CommandCodec.decode(bytes);
-        return command instanceof InSession its ? its.write() : command;
+        return command instanceof InSession inSession ? inSession.write() : command;
     }
 
     private static Rollback rollback(SplittableRandom random, long clock, int entries) {

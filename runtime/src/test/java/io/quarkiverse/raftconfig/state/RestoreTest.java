@@ -188,9 +188,9 @@ class RestoreTest {
 
     @Test
     void aWriteFindsNoRoomBesideARestoreThatMayStillEnd() {
-        StoreCapacity room = new StoreCapacity(new StoreLimits(10, 1 << 20));
-        room.claim(last(large().parts("r")), fresh.published());
-        assertThat(room.refusal(transaction(null, "x", "1"), fresh.published())).contains("limits.properties");
+        StoreCapacity capacity = new StoreCapacity(new StoreLimits(10, 1 << 20));
+        capacity.claim(last(large().parts("r")), fresh.published());
+        assertThat(capacity.refusal(transaction(null, "x", "1"), fresh.published())).contains("limits.properties");
     }
 
     @Test

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Compare;
 /** What may be appended, so that the state stays within its limits whatever becomes of what is under way. */
 class RoomTest {
     private final ConfigState state = new ConfigState();
-    private StoreCapacity room = new StoreCapacity(new StoreLimits(3, 1_000));
+    private StoreCapacity capacity = new StoreCapacity(new StoreLimits(3, 1_000));
     private long index;
 
     @Test
@@ -36,7 +36,7 @@ class RoomTest {
 
     @Test
     void theBytesAreLimitedToo() {
-        room = new StoreCapacity(new StoreLimits(100, 200));
+        capacity = new StoreCapacity(new StoreLimits(100, 200));
         apply(transaction(put("a", "x".repeat(100))));
         assertThat(refusal(transaction(put("b", "x".repeat(100))))).contains("at most 200 bytes", "limits.state-size");
         assertThat(refusal(transaction(put("a", "y".repeat(100))))).isNull();
@@ -50,7 +50,7 @@ class RoomTest {
         claim(transaction(put("b", "1")));
         claim(transaction(put("c", "1")));
         assertThat(refusal(transaction(put("d", "1")))).isNotNull();
-        room.release(first);
+        capacity.release(first);
         assertThat(refusal(transaction(put("d", "1")))).isNull();
     }
 
@@ -93,8 +93,8 @@ class RoomTest {
     private int run(int seed) {
         SplittableRandom random = new SplittableRandom(seed);
         StoreLimits limits = new StoreLimits(4, 4 * 80);
-        StoreCapacity itsRoom = new StoreCapacity(limits);
-        ConfigState itsState = new ConfigState();
+        StoreCapacity ownCapacity = new StoreCapacity(limits);
+        ConfigState ownState = new ConfigState();
         ArrayDeque<StampedCommand> log = new ArrayDeque<>();
         ArrayDeque<StoreCapacity.Claim> claims = new ArrayDeque<>();
         Transaction.Stamp stamp = new Transaction.Stamp(1, 0, 0, new HistoryLimits(8, Long.MAX_VALUE, Long.MAX_VALUE));
@@ -102,20 +102,20 @@ class RoomTest {
         long applied = 0;
         for (int i = 0; i < 100; i++) {
             StampedCommand next = random.nextInt(6) > 0 ? drawn(random)
-                    : drawnRollback(random, itsState.published().revision());
-            if (itsRoom.refusal(next, itsState.published()) == null) {
+                    : drawnRollback(random, ownState.published().revision());
+            if (ownCapacity.refusal(next, ownState.published()) == null) {
                 log.add(next);
-                claims.add(itsRoom.claim(next, itsState.published()));
+                claims.add(ownCapacity.claim(next, ownState.published()));
             } else {
                 refused++;
             }
             while (!log.isEmpty() && random.nextInt(3) == 0) {
-                itsState.apply(++applied, CommandCodec.encode(log.remove().stamped(stamp)));
-                itsState.publish();
-                itsRoom.release(claims.remove());
-                assertThat(itsState.published().properties().size()).as("seed " + seed)
+                ownState.apply(++applied, CommandCodec.encode(log.remove().stamped(stamp)));
+                ownState.publish();
+                ownCapacity.release(claims.remove());
+                assertThat(ownState.published().properties().size()).as("seed " + seed)
                         .isLessThanOrEqualTo(limits.properties());
-                assertThat(itsState.published().sizeBytes()).as("seed " + seed).isLessThanOrEqualTo(limits.bytes());
+                assertThat(ownState.published().sizeBytes()).as("seed " + seed).isLessThanOrEqualTo(limits.bytes());
             }
         }
         return refused;
@@ -152,11 +152,11 @@ class RoomTest {
     }
 
     private @Nullable String refusal(Transaction transaction) {
-        return room.refusal(transaction, state.published());
+        return capacity.refusal(transaction, state.published());
     }
 
     private StoreCapacity.Claim claim(Transaction transaction) {
-        return room.claim(transaction, state.published());
+        return capacity.claim(transaction, state.published());
     }
 
     private static Transaction transaction(Change... changes) {

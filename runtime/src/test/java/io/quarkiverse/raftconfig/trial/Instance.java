@@ -97,9 +97,9 @@ final class Instance {
 
     /** Runs a task in this process: after a pause, or never if it has ended. */
     void run(long delayMillis, Runnable task) {
-        int its = process;
+        int scheduledIn = process;
         world.after(delayMillis, () -> {
-            if (!isUp || process != its) {
+            if (!isUp || process != scheduledIn) {
                 return;
             } else if (world.now() < pausedUntilMillis) {
                 run(pausedUntilMillis - world.now(), task);
@@ -137,14 +137,14 @@ final class Instance {
 
     private void look() {
         long began = world.now();
-        Experiment its = tries;
-        boolean isBad = its != null && its.isBadFor(this);
-        if (its != null && isBad && its.nature == Experiment.Nature.HANGS) {
+        Experiment experiment = tries;
+        boolean isBad = experiment != null && experiment.isBadFor(this);
+        if (experiment != null && isBad && experiment.nature == Experiment.Nature.HANGS) {
             run(3_000, () -> participant.looked(world.now(), new HealthSample(began, "does not answer", "test", false)));
         } else {
             participant.looked(began,
                     new HealthSample(began, !isReady ? "is not ready" : isBad ? "fails requests" : null, "test",
-                            its != null && !its.isIdle));
+                            experiment != null && !experiment.isIdle));
         }
     }
 
@@ -191,10 +191,10 @@ final class Instance {
             tries = null;
             view.end(clear.of(state()));
         } else if (tries == null) {
-            Experiment its = world.experiments.get((int) now.trial());
-            tries = its;
-            view.begin(List.of(its.change), now.revision(), clear.of(state()));
-            its.isUsedBy(this);
+            Experiment experiment = world.experiments.get((int) now.trial());
+            tries = experiment;
+            view.begin(List.of(experiment.change), now.revision(), clear.of(state()));
+            experiment.isUsedBy(this);
         }
     }
 
@@ -205,16 +205,16 @@ final class Instance {
         if (Objects.equals(value, World.valueIn(stored))) {
             return;
         }
-        Experiment its = world.experiments.stream().filter(it -> Objects.equals(it.change.value(), value)).findFirst()
+        Experiment experiment = world.experiments.stream().filter(it -> Objects.equals(it.change.value(), value)).findFirst()
                 .orElseThrow(
                         () -> world.violation("A process shows only stored and tried values", name, String.valueOf(value)));
-        long tookMillis = world.now() - Math.max(its.endedAtMillis, pausedUntilMillis);
+        long tookMillis = world.now() - Math.max(experiment.endedAtMillis, pausedUntilMillis);
         // With slow messages, a node may learn too late that the trial has begun.
-        if (startedAtMillis > its.firstUsedAtMillis && !world.counts.containsKey("slow nodes")) {
+        if (startedAtMillis > experiment.firstUsedAtMillis && !world.counts.containsKey("slow nodes")) {
             throw world.violation("A process that starts shows only stored values", name);
-        } else if (its.isOver() && tookMillis > DELAY_MILLIS_MAX + Branch.SILENCE_MILLIS_MAX + 2_000) {
+        } else if (experiment.isOver() && tookMillis > DELAY_MILLIS_MAX + Branch.SILENCE_MILLIS_MAX + 2_000) {
             throw world.violation("Soon after a trial, a process shows only stored values", name, tookMillis);
-        } else if (stored.revision() > its.revision && !Objects.equals(stored.find(World.NAME), its.before)) {
+        } else if (stored.revision() > experiment.revision && !Objects.equals(stored.find(World.NAME), experiment.before)) {
             throw world.violation("A stored write is visible at once", name);
         }
     }

@@ -73,8 +73,8 @@ final class FeedNode implements AutoCloseable {
         try {
             dial(address);
         } catch (CompletionException e) {
-            if (e.getCause() instanceof FeedTransport.UnreachableException its) {
-                return its;
+            if (e.getCause() instanceof FeedTransport.UnreachableException unreachable) {
+                return unreachable;
             }
             throw e;
         }

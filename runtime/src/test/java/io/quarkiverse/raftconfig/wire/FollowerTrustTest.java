@@ -170,8 +170,8 @@ class FollowerTrustTest {
     @Test
     void rejectsAFollowerThatAcceptsEveryServer() {
         FeedNode member = withSecret("member", NEW, null).open();
-        SecretCredentials its = SecretCredentials.withFollowers(OLD, null, new NodeId("a"));
-        FeedNode stranger = node("a", new PeerSecurity(new TrustsAll(its), false));
+        SecretCredentials credentials = SecretCredentials.withFollowers(OLD, null, new NodeId("a"));
+        FeedNode stranger = node("a", new PeerSecurity(new TrustsAll(credentials), false));
 
         assertThat(stranger.failureAt(member.address())).contains("it rejects the certificate of this node");
         assertThat(member.accepted).isEmpty();

@@ -124,13 +124,13 @@ class PeerTlsTest {
     @Test
     void saysWhoRejectsItsCertificate() {
         // given nodes that accept this one's certificate no more, for different reasons
-        SecretCredentials ours = SecretCredentials.of(SECRET, null, new NodeId("b"));
+        SecretCredentials trusted = SecretCredentials.of(SECRET, null, new NodeId("b"));
         SecretCredentials others = SecretCredentials.of("another secret", null, new NodeId("b"));
         TransportNode a = node("a", TransportNode.tls("a", SECRET));
 
         // when it dials with a certificate of another authority, then it hears why, every time
         for (int i = 0; i < 20; i++) {
-            TransportNode b = node("b", with(others.keyManager(), ours.trustManager()));
+            TransportNode b = node("b", with(others.keyManager(), trusted.trustManager()));
             b.connectTo(a);
             awaitReason(b, a, "it rejects the certificate of this node");
             b.close();
@@ -139,7 +139,7 @@ class PeerTlsTest {
         awaitWarning("Node a rejected a connection from 127.0.0.1 to its peer port: its certificate is not from an authority");
 
         // and without any
-        TransportNode c = node("c", with(new Keys(), ours.trustManager()));
+        TransportNode c = node("c", with(new Keys(), trusted.trustManager()));
         c.connectTo(a);
         awaitReason(c, a, "certificate");
         awaitWarning("Node a rejected a connection from 127.0.0.1 to its peer port: it shows no certificate");
@@ -149,8 +149,8 @@ class PeerTlsTest {
     @Test
     void saysThatACertificateHasExpired() throws Exception {
         // given a node in whose year the certificates of all others have expired
-        SecretCredentials ours = SecretCredentials.of(SECRET, null, new NodeId("a"));
-        TransportNode a = node("a", with(ours.keyManager(), trustAfterExpiry(SECRET)));
+        SecretCredentials trusted = SecretCredentials.of(SECRET, null, new NodeId("a"));
+        TransportNode a = node("a", with(trusted.keyManager(), trustAfterExpiry(SECRET)));
         TransportNode b = node("b", TransportNode.tls("b", SECRET));
 
         // when they dial each other
@@ -252,7 +252,7 @@ class PeerTlsTest {
     void resumesNoSession() throws Exception {
         // given a client that resumes sessions if it can: then it checks no certificate
         TransportNode a = node("a", TransportNode.tls("a", SECRET));
-        SecretCredentials its = SecretCredentials.of(SECRET, null, new NodeId("b"));
+        SecretCredentials credentials = SecretCredentials.of(SECRET, null, new NodeId("b"));
         AtomicInteger checked = new AtomicInteger();
         X509TrustManager counting = new X509TrustManager() {
             @Override
@@ -271,7 +271,7 @@ class PeerTlsTest {
             }
         };
         SSLContext client = SSLContext.getInstance("TLSv1.3");
-        client.init(new KeyManager[] { its.keyManager() }, new TrustManager[] { counting }, null);
+        client.init(new KeyManager[] { credentials.keyManager() }, new TrustManager[] { counting }, null);
 
         // when it connects again and again, then certificates are shown each time
         for (int i = 1; i <= 3; i++) {

@@ -116,8 +116,8 @@ public final class NodeCalls {
         return stage.exceptionallyCompose(failure -> {
             Throwable cause = RequestFailedException.unwrapped(failure);
             return CompletableFuture.failedFuture(
-                    cause instanceof RequestFailedException its && its.kind() == RequestFailure.CONFLICT
-                            ? new Refused(List.of(new Refused.Violation("write", "is rejected: " + its.getMessage())))
+                    cause instanceof RequestFailedException failed && failed.kind() == RequestFailure.CONFLICT
+                            ? new Refused(List.of(new Refused.Violation("write", "is rejected: " + failed.getMessage())))
                             : cause);
         });
     }

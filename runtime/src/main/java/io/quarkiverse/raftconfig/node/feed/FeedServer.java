@@ -118,8 +118,8 @@ final class FeedServer implements Followers {
             questions.accept(link, question);
         } else if (frame instanceof Frame.Answer answer) {
             answered(new Ticket(number, answer.id()), answer.reply());
-        } else if (frame instanceof Frame.Tried its) {
-            Optional.ofNullable(tried.get(number)).ifPresent(it -> it.accept(its));
+        } else if (frame instanceof Frame.Tried answer) {
+            Optional.ofNullable(tried.get(number)).ifPresent(it -> it.accept(answer));
         }
         serve(number, link);
     }
@@ -233,25 +233,25 @@ final class FeedServer implements Followers {
         return answer;
     }
 
-    private void ask(Asked its) {
-        long leftMillis = its.deadlineMillis - loop.nowMillis();
+    private void ask(Asked pending) {
+        long leftMillis = pending.deadlineMillis - loop.nowMillis();
         long id = ++lastQuestion;
-        Ticket ticket = new Ticket(leftMillis > 0 ? serving.ask(id, leftMillis, its.question) : Ticket.OWN, id);
+        Ticket ticket = new Ticket(leftMillis > 0 ? serving.ask(id, leftMillis, pending.question) : Ticket.OWN, id);
         FeedLink link = links.get(ticket.link());
         if (link == null) {
-            its.answer.complete(Application.NOT_CHECKED);
+            pending.answer.complete(Application.NOT_CHECKED);
             return;
         }
-        asked.put(ticket, its);
+        asked.put(ticket, pending);
         loop.schedule(leftMillis, () -> answered(ticket, Application.NOT_CHECKED));
         serve(ticket.link(), link);
     }
 
     /** Ignored if the question has an answer, or was for another follower. */
     private void answered(Ticket ticket, Reply reply) {
-        Asked its = asked.remove(ticket);
-        if (its != null) {
-            its.answer.complete(reply);
+        Asked pending = asked.remove(ticket);
+        if (pending != null) {
+            pending.answer.complete(reply);
         }
     }
 

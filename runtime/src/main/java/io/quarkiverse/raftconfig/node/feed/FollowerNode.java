@@ -89,7 +89,7 @@ public final class FollowerNode implements Node {
     private final long startedAtMillis;
     private @Nullable Following following;
     private @Nullable Application application;
-    private volatile @Nullable FeedStatus standing;
+    private volatile @Nullable FeedStatus feedStatus;
     private volatile boolean stopping;
 
     /** The ports of a follower. It closes lanes and transport when it is stopped. */
@@ -164,13 +164,13 @@ public final class FollowerNode implements Node {
     }
 
     private void step(FollowInput input) {
-        Following its = following;
-        if (its == null || stopping) {
+        Following current = following;
+        if (current == null || stopping) {
             return;
         }
-        FollowEffects effects = its.step(loop.nowMillis(), input);
+        FollowEffects effects = current.step(loop.nowMillis(), input);
         sources.carryOut(effects);
-        FeedStatus now = its.standing();
+        FeedStatus now = current.standing();
         if (now != null) {
             show(now);
         }
@@ -185,25 +185,25 @@ public final class FollowerNode implements Node {
 
     /** Members ask whether an application can use new values, or let it try them: this one, and those that follow this node. */
     private void asked(FeedLink source, Frame frame) {
-        if (frame instanceof Frame.Try its && following != null) {
+        if (frame instanceof Frame.Try request && following != null) {
             following.stay(loop.nowMillis());
-            Packets.of(participant.heard(its, server)).forEach(source::send);
+            Packets.of(participant.heard(request, server)).forEach(source::send);
         } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
-            Application its = application;
-            CompletionStage<Reply> reply = its != null && its.build().equals(check.build())
-                    ? its.answer(check, ask.timeoutMillis())
+            Application current = application;
+            CompletionStage<Reply> reply = current != null && current.build().equals(check.build())
+                    ? current.answer(check, ask.timeoutMillis())
                     : server.ask(check, ask.timeoutMillis());
             reply.thenAcceptAsync(it -> Packets.of(new Frame.Answer(ask.id(), it)).forEach(source::send), loop::execute);
         }
     }
 
     @Override
-    public void runs(Application its) {
-        participant.runs(its);
+    public void runs(Application application) {
+        participant.runs(application);
         loop.execute(() -> {
-            application = its;
+            this.application = application;
             if (following != null) {
-                following.runs(its.build());
+                following.runs(application.build());
                 step(new FollowInput.TimePassed());
             }
         });
@@ -225,10 +225,10 @@ public final class FollowerNode implements Node {
     }
 
     private void show(FeedStatus now) {
-        boolean isFirst = standing == null;
+        boolean isFirst = feedStatus == null;
         PublishedState before = state();
         PublishedState state = now.state();
-        standing = now;
+        feedStatus = now;
         waits.published(state.lastApplied(), state.revision());
         if (isFirst || before.revision() != state.revision() || before.repairs() != state.repairs()) {
             notifier.stateChanged(before, state);
@@ -243,13 +243,13 @@ public final class FollowerNode implements Node {
     }
 
     /** Whether a member has confirmed lately that this is the current state. */
-    private boolean isCurrent(FeedStatus its) {
-        return loop.nowMillis() - its.confirmedAtMillis() <= Timing.AGE_MILLIS_MAX;
+    private boolean isCurrent(FeedStatus status) {
+        return loop.nowMillis() - status.confirmedAtMillis() <= Timing.AGE_MILLIS_MAX;
     }
 
     @Override
     public long ageMillis() {
-        FeedStatus now = standing;
+        FeedStatus now = feedStatus;
         return Math.max(0, loop.nowMillis() - (now == null ? startedAtMillis : now.confirmedAtMillis()));
     }
 
@@ -292,7 +292,7 @@ public final class FollowerNode implements Node {
 
     @Override
     public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<Verdicts> verdicts) {
-        FeedStatus now = standing;
+        FeedStatus now = feedStatus;
         if (!(command instanceof StampedCommand write)) {
             return failed(RequestFailure.CONFLICT, "this node is a follower: send the request to a member");
         } else if (now == null) {
@@ -352,7 +352,7 @@ public final class FollowerNode implements Node {
 
     @Override
     public PublishedState state() {
-        FeedStatus now = standing;
+        FeedStatus now = feedStatus;
         return now == null ? EMPTY : now.state();
     }
 
@@ -383,7 +383,7 @@ public final class FollowerNode implements Node {
 
     @Override
     public NodeStatus status() {
-        FeedStatus now = standing;
+        FeedStatus now = feedStatus;
         PublishedState state = state();
         ClusterId cluster = now == null ? null : now.cluster();
         Identity identity = new Identity(unaffiliated.nodeId(), unaffiliated.storageId(), cluster);
@@ -421,7 +421,7 @@ public final class FollowerNode implements Node {
             server.stop();
             questions.stop(STOPPED);
             waits.endAll(STOPPED);
-            FeedStatus last = standing;
+            FeedStatus last = feedStatus;
             if (last != null && following != null) {
                 ports.keeper().stop(last);
             }

@@ -118,7 +118,7 @@ public final class MemberFeed {
     }
 
     private void asked(FeedLink link, FollowInput.Ask ask) {
-        var unused = CompletableFuture.completedFuture(ask.question()).thenCompose(its -> reply(link, its, ask.timeoutMillis()))
+        var unused = CompletableFuture.completedFuture(ask.question()).thenCompose(it -> reply(link, it, ask.timeoutMillis()))
                 .exceptionally(Replies::of).thenAcceptAsync(reply -> {
                     server.answer(ask.ticket(), reply);
                 }, loop::execute);
@@ -130,7 +130,7 @@ public final class MemberFeed {
         } else if (question instanceof Question.Read read) {
             return read(link, read, timeoutMillis);
         } else if (question instanceof Question.Await await) {
-            return node.awaitOnFollowers(await.revision(), Question.Await.shorter(timeoutMillis)).thenApply(its -> its);
+            return node.awaitOnFollowers(await.revision(), Question.Await.shorter(timeoutMillis)).thenApply(awaited -> awaited);
         }
         throw new AssertionError("unhandled question: " + question);
     }

@@ -49,7 +49,7 @@ final class Questions {
         AtomicInteger inProgress = question instanceof Question.Write ? writes : reads;
         inProgress.incrementAndGet();
         return CompletableFuture.completedFuture(question)
-                .thenComposeAsync(its -> ask(its, timeoutMillis), loop::execute)
+                .thenComposeAsync(asked -> ask(asked, timeoutMillis), loop::execute)
                 .thenApply(reply -> resultOf(reply, type)).whenComplete((done, failure) -> inProgress.decrementAndGet());
     }
 

@@ -90,8 +90,8 @@ final class Sources {
         boolean isWanted = dialling.remove(number);
         if (link == null) {
             problem = failure instanceof FeedTransport.UnreachableException ? failure.getMessage() : null;
-            if (failure instanceof FeedTransport.UnreachableException its && its.isRejection()) {
-                rejection = its.getMessage();
+            if (failure instanceof FeedTransport.UnreachableException unreachable && unreachable.isRejection()) {
+                rejection = unreachable.getMessage();
             }
             LOG.debugf(failure, "Did not reach source %d", number);
             inputs.accept(new FollowInput.Closed(number));

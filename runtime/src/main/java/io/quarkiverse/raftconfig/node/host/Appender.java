@@ -55,7 +55,7 @@ public final class Appender {
     private final FirstLevelClock firstLevelClock;
     private final NodeSettings settings;
     private final ConfigState state;
-    private final StoreCapacity room;
+    private final StoreCapacity capacity;
     private long termOfClaims;
     private long termPassed;
     private final List<Input.Proposal> proposed = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class Appender {
         this.firstLevelClock = new FirstLevelClock(loop::wallClockMillis, loop::nowMillis);
         this.settings = settings;
         this.state = state;
-        this.room = new StoreCapacity(settings.limits());
+        this.capacity = new StoreCapacity(settings.limits());
     }
 
     /**
@@ -102,19 +102,19 @@ public final class Appender {
             termOfClaims = host.core().term();
             claimForLog();
         }
-        if (command instanceof StampedCommand its && Plans.areMadeBy(its) && !clock.isKnown()) {
+        if (command instanceof StampedCommand write && Plans.areMadeBy(write) && !clock.isKnown()) {
             return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.NO_LEADER,
                     "the leader was restarted, and has not yet learned the log's time, by which durations count"));
         }
         Command stamped = stamped(command);
         PublishedState now = state.published();
         // A repetition changes nothing, and is answered even by a full store.
-        boolean repeats = stamped instanceof StampedCommand its && now.remembers(its);
-        String full = repeats ? null : room.refusal(stamped, now);
+        boolean repeats = stamped instanceof StampedCommand write && now.remembers(write);
+        String full = repeats ? null : capacity.refusal(stamped, now);
         if (full != null) {
             return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.STORE_FULL, full));
         }
-        StoreCapacity.Claim claim = room.claim(stamped, now);
+        StoreCapacity.Claim claim = capacity.claim(stamped, now);
         CompletableFuture<AppliedCommand> applied = new CompletableFuture<>();
         Appended entry = new Appended(applied, claim);
         open.add(applied, deadlineMillis, "the leader did not know in time what became of the write",
@@ -125,12 +125,12 @@ public final class Appender {
     }
 
     private Command stamped(Command command) {
-        if (!(command instanceof StampedCommand its)) {
+        if (!(command instanceof StampedCommand write)) {
             return command;
         }
         // A command may ask that nothing of the past is kept: what it replaces was a secret in clear text.
-        Transaction.Stamp stamp = its.stamp().history().revisions() > 0 ? stamp() : stamp().keeping(HistoryLimits.NOTHING);
-        return reads(FeatureLevel.NAMED_CALLERS) ? its.stamped(stamp.namingCallers()) : its.unnamed().stamped(stamp);
+        Transaction.Stamp stamp = write.stamp().history().revisions() > 0 ? stamp() : stamp().keeping(HistoryLimits.NOTHING);
+        return reads(FeatureLevel.NAMED_CALLERS) ? write.stamped(stamp.namingCallers()) : write.unnamed().stamped(stamp);
     }
 
     private Transaction.Stamp stamp() {
@@ -189,7 +189,7 @@ public final class Appender {
 
     /** Whether room is claimed though nothing is followed; it should not be. */
     public boolean claimsForNothing() {
-        return appended.isEmpty() && proposed.isEmpty() && !room.isUnclaimed();
+        return appended.isEmpty() && proposed.isEmpty() && !capacity.isUnclaimed();
     }
 
     /**
@@ -198,7 +198,7 @@ public final class Appender {
      */
     private void claimForLog() {
         appended.replaceAll((position, entry) -> {
-            room.release(entry.claim);
+            capacity.release(entry.claim);
             return new Appended(entry.answer, StoreCapacity.Claim.NONE);
         });
         long newestMillis = state.published().timeMillis();
@@ -208,8 +208,8 @@ public final class Appender {
                 Command command = CommandCodec.decode(bytes.bytes().toArray());
                 Appended before = appended.get(entry.position());
                 appended.put(entry.position(), new Appended(before == null ? null : before.answer,
-                        room.claim(command, state.published())));
-                newestMillis = command instanceof StampedCommand its ? Math.max(newestMillis, its.stamp().atMillis())
+                        capacity.claim(command, state.published())));
+                newestMillis = command instanceof StampedCommand write ? Math.max(newestMillis, write.stamp().atMillis())
                         : newestMillis;
             }
         }
@@ -221,7 +221,7 @@ public final class Appender {
             appended.put(at.position(), entry);
             return;
         }
-        room.release(entry.claim);
+        capacity.release(entry.claim);
         if (!(answer instanceof Answer.Refused refused)) {
             throw new AssertionError("a proposal was answered as a read: " + answer);
         } else if (refused.reason() == Answer.Refusal.LOG_FULL) {
@@ -237,7 +237,7 @@ public final class Appender {
     void applied(Position position, Outcome outcome) {
         Appended entry = appended.remove(position);
         if (entry != null) {
-            room.release(entry.claim);
+            capacity.release(entry.claim);
             if (entry.answer != null) {
                 entry.answer.complete(new AppliedCommand(position.index(), outcome));
             }
@@ -276,7 +276,7 @@ public final class Appender {
     }
 
     private void end(Appended entry, Consumer<Appended> outcome) {
-        room.release(entry.claim);
+        capacity.release(entry.claim);
         outcome.accept(entry);
     }
 

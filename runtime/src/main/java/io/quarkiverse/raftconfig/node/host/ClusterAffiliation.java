@@ -42,11 +42,11 @@ public final class ClusterAffiliation {
     }
 
     /** The handshake of a peer has shown its cluster; null while it is blank. */
-    public void shown(NodeId peer, @Nullable ClusterId itsCluster) {
-        if (itsCluster == null) {
+    public void shown(NodeId peer, @Nullable ClusterId peerCluster) {
+        if (peerCluster == null) {
             shown.remove(peer);
         } else {
-            shown.put(peer, itsCluster);
+            shown.put(peer, peerCluster);
         }
     }
 
@@ -60,12 +60,12 @@ public final class ClusterAffiliation {
      * sent again. A member also accepts those of blank peers, which vote before they have their first entry.
      */
     public boolean listensTo(ReplicaId peer) {
-        ClusterId itsCluster = shown.get(peer.node());
+        ClusterId peerCluster = shown.get(peer.node());
         if (clusterId == null) {
-            clusterId = itsCluster;
-            return itsCluster != null;
+            clusterId = peerCluster;
+            return peerCluster != null;
         }
-        return itsCluster == null ? recorded != null : clusterId.equals(itsCluster);
+        return peerCluster == null ? recorded != null : clusterId.equals(peerCluster);
     }
 
     /** This node has founded a cluster, durably. */

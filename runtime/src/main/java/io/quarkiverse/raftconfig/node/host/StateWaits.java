@@ -68,9 +68,9 @@ public final class StateWaits {
         return open.size();
     }
 
-    public void published(long lastApplied, long itsRevision) {
+    public void published(long lastApplied, long revision) {
         appliedIndex = lastApplied;
-        revision = itsRevision;
+        this.revision = revision;
         endReached();
     }
 

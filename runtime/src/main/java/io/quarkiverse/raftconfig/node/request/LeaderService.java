@@ -63,11 +63,11 @@ final class LeaderService extends NodePart {
 
     /** For a peer. What is to be appended waits for {@link Appender#flush}. */
     CompletionStage<PeerResponse> answerPeer(NodeId from, PeerRequest request) {
-        Semaphore its = permits.computeIfAbsent(new Use(from, request.getClass()), use -> new Semaphore(inFlightMax));
-        if (!its.tryAcquire()) {
+        Semaphore semaphore = permits.computeIfAbsent(new Use(from, request.getClass()), use -> new Semaphore(inFlightMax));
+        if (!semaphore.tryAcquire()) {
             return PeerResponse.failed(RequestFailure.TOO_MANY_REQUESTS, "too many requests of one node are in progress");
         }
-        return answer(request).whenComplete((response, failure) -> its.release());
+        return answer(request).whenComplete((response, failure) -> semaphore.release());
     }
 
     CompletionStage<PeerResponse> answer(PeerRequest request) {
@@ -118,11 +118,11 @@ final class LeaderService extends NodePart {
                 loop.nowMillis() + propose.timeoutMillis());
         if (propose.trace() != null) {
             WriteTracer.Span span = parts.times().tracer().commit(propose.trace());
-            applied = applied.whenComplete((its, failure) -> end(span, its, failure));
+            applied = applied.whenComplete((result, failure) -> end(span, result, failure));
         }
         return applied
                 .<PeerResponse> thenApply(
-                        its -> new PeerResponse.ProposalApplied(its.index(), Bytes.wrap(OutcomeCodec.encode(its.outcome()))))
+                        it -> new PeerResponse.ProposalApplied(it.index(), Bytes.wrap(OutcomeCodec.encode(it.outcome()))))
                 .exceptionally(PeerResponse.Failed::of);
     }
 
@@ -133,7 +133,7 @@ final class LeaderService extends NodePart {
 
     private CompletionStage<PeerResponse> read(PeerRequest.ReadIndex read) {
         CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
-        long ticket = host.awaitAnswer(its -> answer.complete(its instanceof Answer.ReadIndex at
+        long ticket = host.awaitAnswer(reply -> answer.complete(reply instanceof Answer.ReadIndex at
                 ? new PeerResponse.ReadIndex(at.index())
                 : new PeerResponse.Failed(RequestFailure.NO_LEADER,
                         "the node asked lost its leadership before the read was confirmed")));

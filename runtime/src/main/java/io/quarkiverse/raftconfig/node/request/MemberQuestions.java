@@ -123,8 +123,8 @@ public final class MemberQuestions extends NodePart {
     public CompletionStage<Bytes> askApplication(NodeId node, PeerRequest.ToApplication question) {
         availability.mustServe();
         return transport.request(node, question, question.timeoutMillis()).handle((response, failure) -> {
-            if (response instanceof PeerResponse.FromApplication its) {
-                return its.json();
+            if (response instanceof PeerResponse.FromApplication reply) {
+                return reply.json();
             }
             throw new RequestFailedException(RequestFailure.CONFLICT,
                     "node " + node + " can't be asked: " + reason(response, failure));
@@ -167,8 +167,8 @@ public final class MemberQuestions extends NodePart {
                 .filter(it -> members.test(it) && transport.featureLevel(it) >= question.featureLevel())
                 .forEach(it -> asked.add(transport.request(it, question, leftMillis)
                         .thenAccept(response -> {
-                            if (response instanceof PeerResponse.OfFollowers its) {
-                                received.add(its.message());
+                            if (response instanceof PeerResponse.OfFollowers reply) {
+                                received.add(reply.message());
                             }
                         }).toCompletableFuture()));
         return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new)).handle((done, failure) -> received);

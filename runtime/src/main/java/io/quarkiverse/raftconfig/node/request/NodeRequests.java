@@ -49,8 +49,8 @@ public final class NodeRequests extends NodePart {
         availability.mustServe();
         mustBeMember();
         return calls.ask(new WriteToLeader(parts, command, span), deadlineMillis)
-                .thenCompose(its -> waits.untilIndex(host.isRemoved() ? 0 : its.index(), deadlineMillis)
-                        .thenApply(reason -> its.outcome()));
+                .thenCompose(result -> waits.untilIndex(host.isRemoved() ? 0 : result.index(), deadlineMillis)
+                        .thenApply(reason -> result.outcome()));
     }
 
     /** Completes with a state that has every write that was acknowledged, by any node, before this call. */
@@ -90,9 +90,9 @@ public final class NodeRequests extends NodePart {
         return calls
                 .ask((leader, leftMillis) -> ask(leader, request.within(leftMillis), leftMillis, request.responseType()),
                         deadlineMillis)
-                .thenCompose(its -> waits
-                        .until(() -> host.isRemoved() || request.isShownBy(status.get(), its), deadlineMillis)
-                        .thenApply(reason -> its));
+                .thenCompose(response -> waits
+                        .until(() -> host.isRemoved() || request.isShownBy(status.get(), response), deadlineMillis)
+                        .thenApply(reason -> response));
     }
 
     /** For a peer. What is to be appended waits for {@link #flush}. */

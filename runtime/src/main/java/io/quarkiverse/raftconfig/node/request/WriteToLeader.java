@@ -35,18 +35,18 @@ record WriteToLeader(HostParts parts, Command command,
             return parts.appender().propose(command, parts.loop().nowMillis() + timeoutMillis);
         }
         // A leader of an older version would keep the name, and not find the write again when it is repeated without the name.
-        int itsLevel = parts.transport().featureLevel(leader);
-        boolean knowsNames = itsLevel >= FeatureLevel.NAMED_CALLERS;
-        Command sent = !knowsNames && command instanceof StampedCommand its ? its.unnamed() : command;
+        int leaderLevel = parts.transport().featureLevel(leader);
+        boolean knowsNames = leaderLevel >= FeatureLevel.NAMED_CALLERS;
+        Command sent = !knowsNames && command instanceof StampedCommand write ? write.unnamed() : command;
         Bytes bytes = Bytes.wrap(CommandCodec.encode(sent));
-        TraceContext trace = itsLevel >= FeatureLevel.TRACED_WRITES ? span.context() : null;
+        TraceContext trace = leaderLevel >= FeatureLevel.TRACED_WRITES ? span.context() : null;
         return parts.transport().request(leader, new PeerRequest.Propose(timeoutMillis, bytes, trace), timeoutMillis)
                 .thenApply(response -> applied(LeaderCalls.resultOf(response, PeerResponse.ProposalApplied.class)));
     }
 
-    private static Appender.AppliedCommand applied(PeerResponse.ProposalApplied its) {
+    private static Appender.AppliedCommand applied(PeerResponse.ProposalApplied response) {
         try {
-            return new Appender.AppliedCommand(its.index(), OutcomeCodec.decode(its.outcome().toArray()));
+            return new Appender.AppliedCommand(response.index(), OutcomeCodec.decode(response.outcome().toArray()));
         } catch (MalformedStateException e) {
             throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, "the leader's answer can't be read");
         }

@@ -112,11 +112,11 @@ final class StateCheck extends NodePart {
         List<Long> logTimes = new ArrayList<>();
         hashes.put(self, own);
         asked.forEach((member, response) -> {
-            if (response.join() instanceof PeerResponse.StateHash its) {
-                hashes.put(member, its.hash());
-                wallClocks.put(member.node(), its.wallClockMillis());
+            if (response.join() instanceof PeerResponse.StateHash reply) {
+                hashes.put(member, reply.hash());
+                wallClocks.put(member.node(), reply.wallClockMillis());
                 if (host.core().membership().voters().contains(member)) {
-                    logTimes.add(its.logMillis());
+                    logTimes.add(reply.logMillis());
                 }
             } else if (response.join() instanceof PeerResponse.StateNeeded needed) {
                 comparedIndex = 0;

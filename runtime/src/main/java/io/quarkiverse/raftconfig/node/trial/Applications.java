@@ -93,17 +93,17 @@ public final class Applications {
     }
 
     private void announce(Predicate<NodeId> members) {
-        Application its = own;
-        if (its != null && !ofMembers.isEmpty()) {
-            Frame builds = new Frame.Builds(List.copyOf(Build.announced(followers.get().builds(), its.build())));
+        Application current = own;
+        if (current != null && !ofMembers.isEmpty()) {
+            Frame builds = new Frame.Builds(List.copyOf(Build.announced(followers.get().builds(), current.build())));
             var unused = others.ask(members, FrameCodec.encode(builds), ANNOUNCE_MILLIS);
         }
     }
 
     /** For another member: asks only this application, and those that follow this member. */
     public CompletionStage<Reply> answer(Question.Check question, long timeoutMillis) {
-        Application its = own;
-        return its != null && its.build().equals(question.build()) ? its.answer(question, timeoutMillis)
+        Application current = own;
+        return current != null && current.build().equals(question.build()) ? current.answer(question, timeoutMillis)
                 : followers.get().ask(question, timeoutMillis);
     }
 
@@ -213,8 +213,8 @@ public final class Applications {
     /** Asks one instance of a build, wherever it runs. Never fails. */
     public CompletableFuture<Reply> ask(Question.Check question, long timeoutMillis) {
         Build build = question.build();
-        Application its = own;
-        boolean isHere = (its != null && its.build().equals(build)) || followers.get().builds().contains(build);
+        Application current = own;
+        boolean isHere = (current != null && current.build().equals(build)) || followers.get().builds().contains(build);
         NodeId member = isHere ? null
                 : ofMembers.entrySet().stream().filter(it -> it.getValue().contains(build)).map(Map.Entry::getKey).findFirst()
                         .orElse(null);

@@ -31,7 +31,7 @@ public final class ParticipantHost {
     private Frame.@Nullable Try tries;
     private long keptUntilMillis;
     private boolean isTicking;
-    private boolean isLooking;
+    private boolean isSampling;
 
     /** Connections to the nodes below. From any thread. */
     public interface Below {
@@ -53,24 +53,24 @@ public final class ParticipantHost {
         this.notes = new TrialNotes(node);
     }
 
-    public synchronized void runs(Application its) {
-        application = its;
-        participant = new Participant(new LocalInstance(node, its.build(), number), its::declares);
+    public synchronized void runs(Application application) {
+        this.application = application;
+        participant = new Participant(new LocalInstance(node, application.build(), number), application::declares);
     }
 
     /** Handles a sign from above, and passes it on. Returns the answer. */
-    public Frame.Tried heard(Frame.Try its, Below below) {
+    public Frame.Tried heard(Frame.Try request, Below below) {
         Participant.Reaction reaction;
         synchronized (this) {
             Participant present = participant;
             if (present == null) {
-                return new Frame.Tried(its.trial(), its.step(), Tally.UNABLE);
+                return new Frame.Tried(request.trial(), request.step(), Tally.UNABLE);
             }
             long now = loop.nowMillis();
-            reaction = present.heard(now, its, below.links());
-            keptUntilMillis = its.step() == Step.OVER && its.revision() > 0 ? now + WRITTEN_MILLIS : 0;
-            if (its.step() == Step.OVER) {
-                notes.ended(its);
+            reaction = present.heard(now, request, below.links());
+            keptUntilMillis = request.step() == Step.OVER && request.revision() > 0 ? now + WRITTEN_MILLIS : 0;
+            if (request.step() == Step.OVER) {
+                notes.ended(request);
             }
             follow(present, now);
             if (present.isInTrial() && !isTicking) {
@@ -81,9 +81,9 @@ public final class ParticipantHost {
         return reaction.answer();
     }
 
-    private synchronized void answered(long link, Frame.Tried its) {
+    private synchronized void answered(long link, Frame.Tried tried) {
         if (participant != null) {
-            participant.answered(loop.nowMillis(), link, its);
+            participant.answered(loop.nowMillis(), link, tried);
         }
     }
 
@@ -108,7 +108,7 @@ public final class ParticipantHost {
         present.timePassed(now);
         follow(present, now);
         if (present.isInTrial()) {
-            look(present, now);
+            sampleHealth(present, now);
         }
         isTicking = present.isInTrial() || tries != null;
         if (isTicking) {
@@ -128,16 +128,16 @@ public final class ParticipantHost {
         }
     }
 
-    private void look(Participant present, long now) {
-        if (application != null && !isLooking) {
-            isLooking = true;
-            application.look(now, present.phase()).whenComplete((look, failure) -> looked(present, failure == null ? look
+    private void sampleHealth(Participant present, long now) {
+        if (application != null && !isSampling) {
+            isSampling = true;
+            application.look(now, present.phase()).whenComplete((sample, failure) -> sampled(present, failure == null ? sample
                     : new HealthSample(now, "can't look at itself: " + failure.getClass().getName(), "", false)));
         }
     }
 
-    private synchronized void looked(Participant present, HealthSample look) {
-        isLooking = false;
-        present.looked(loop.nowMillis(), look);
+    private synchronized void sampled(Participant present, HealthSample sample) {
+        isSampling = false;
+        present.looked(loop.nowMillis(), sample);
     }
 }

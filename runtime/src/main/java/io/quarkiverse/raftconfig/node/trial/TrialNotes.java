@@ -44,52 +44,52 @@ final class TrialNotes {
      *
      * @param present the trial in which this node is; null for none
      */
-    void goesOn(@Nullable Long present, Frame.@Nullable About its, Phase phase) {
+    void goesOn(@Nullable Long present, Frame.@Nullable About reported, Phase phase) {
         if (about != null && !Objects.equals(trial, present)) {
             RaftConfigLog.LOG.trialLost(node, names(about), about.through(), who(about));
             forget();
         }
-        if (present == null || its == null || phase == Phase.BEFORE) {
+        if (present == null || reported == null || phase == Phase.BEFORE) {
             return;
         }
-        if (about == null && its.through().equals(node)) {
-            RaftConfigLog.LOG.trialBegins(who(its), names(its), seconds(its));
-            begins(present, its);
+        if (about == null && reported.through().equals(node)) {
+            RaftConfigLog.LOG.trialBegins(who(reported), names(reported), seconds(reported));
+            begins(present, reported);
         }
         if (phase == Phase.TRYING && !isTrying) {
-            RaftConfigLog.LOG.triesValues(node, names(its), who(its), its.through(), seconds(its));
-            begins(present, its);
+            RaftConfigLog.LOG.triesValues(node, names(reported), who(reported), reported.through(), seconds(reported));
+            begins(present, reported);
             isTrying = true;
         }
     }
 
-    private void begins(Long present, Frame.About its) {
+    private void begins(Long present, Frame.About about) {
         trial = present;
-        about = its;
+        this.about = about;
     }
 
     /** @param over the last sign of a trial */
     void ended(Frame.Try over) {
         boolean isLogged = trial != null && trial == over.trial();
-        Frame.About its = over.about() == null && isLogged ? about : over.about();
-        if (its == null) {
+        Frame.About details = over.about() == null && isLogged ? about : over.about();
+        if (details == null) {
             return;
         } else if (over.revision() > 0) {
-            triedNames.putIfAbsent(over.revision(), its.names().stream().limit(NAMES_MAX).toList());
+            triedNames.putIfAbsent(over.revision(), details.names().stream().limit(NAMES_MAX).toList());
             triedNames.keySet().removeIf(it -> triedNames.size() > REVISIONS_MAX);
             if (isLogged) {
-                RaftConfigLog.LOG.trialSucceeded(names(its), who(its), over.revision());
+                RaftConfigLog.LOG.trialSucceeded(names(details), who(details), over.revision());
                 forget();
             }
             return;
         }
-        String why = its.result().isEmpty() ? "the log of node " + its.through() + " has the reason" : its.result();
-        if (its.proposal() > 0) {
-            failures.put(its.proposal(), new ConductedTrial.Failure(Instant.now(), why));
+        String why = details.result().isEmpty() ? "the log of node " + details.through() + " has the reason" : details.result();
+        if (details.proposal() > 0) {
+            failures.put(details.proposal(), new ConductedTrial.Failure(Instant.now(), why));
             failures.keySet().removeIf(it -> failures.size() > FAILURES_MAX);
         }
-        if (isLogged || its.through().equals(node)) {
-            RaftConfigLog.LOG.trialFailed(names(its), who(its), why);
+        if (isLogged || details.through().equals(node)) {
+            RaftConfigLog.LOG.trialFailed(names(details), who(details), why);
         }
         if (isLogged) {
             forget();
@@ -112,16 +112,16 @@ final class TrialNotes {
         return names != null && revision.changes().stream().anyMatch(change -> names.contains(change.name()));
     }
 
-    private static String names(Frame.About its) {
-        return PropertyName.shortened(its.names(), it -> it);
+    private static String names(Frame.About about) {
+        return PropertyName.shortened(about.names(), it -> it);
     }
 
-    private static String who(Frame.About its) {
-        return its.by().isEmpty() ? "somebody" : PropertyName.printable(its.by());
+    private static String who(Frame.About about) {
+        return about.by().isEmpty() ? "somebody" : PropertyName.printable(about.by());
     }
 
     /** Rounded up. */
-    private static long seconds(Frame.About its) {
-        return (its.leftMillis() + 999) / 1000;
+    private static long seconds(Frame.About about) {
+        return (about.leftMillis() + 999) / 1000;
     }
 }

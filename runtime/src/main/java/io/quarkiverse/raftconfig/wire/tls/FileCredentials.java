@@ -52,7 +52,7 @@ public final class FileCredentials implements PeerCredentials {
             FileCredentials presented = in(two.presented());
             return presented != null ? presented : in(two.accepted());
         }
-        return credentials instanceof FileCredentials its ? its : null;
+        return credentials instanceof FileCredentials files ? files : null;
     }
 
     /**

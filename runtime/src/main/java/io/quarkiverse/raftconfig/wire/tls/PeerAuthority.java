@@ -117,9 +117,9 @@ public final class PeerAuthority {
     }
 
     /** A certificate for a node, with its id as the only DNS name. */
-    X509Certificate certify(NodeId node, PublicKey its) throws GeneralSecurityException {
+    X509Certificate certify(NodeId node, PublicKey subjectKey) throws GeneralSecurityException {
         byte[] names = Der.of(Der.SEQUENCE, Der.text(DNS_NAME, node.value()));
-        return certify(name(node.value()), its, SUBJECT_ALTERNATIVE_NAME, names);
+        return certify(name(node.value()), subjectKey, SUBJECT_ALTERNATIVE_NAME, names);
     }
 
     /** A certificate by which a node that trusts this authority also trusts the one with the key {@code other}. */
@@ -128,7 +128,7 @@ public final class PeerAuthority {
     }
 
     /** RFC 5280, 4.1, with one extension, which is critical. */
-    private X509Certificate certify(byte[] subject, PublicKey its, byte[] extension, byte[] value)
+    private X509Certificate certify(byte[] subject, PublicKey subjectKey, byte[] extension, byte[] value)
             throws GeneralSecurityException {
         byte[] serial = new byte[SERIAL_BYTES];
         new SecureRandom().nextBytes(serial);
@@ -136,7 +136,7 @@ public final class PeerAuthority {
         serial[0] = (byte) ((serial[0] & 0x3f) | 0x40);
         byte[] extensions = Der.of(Der.SEQUENCE, Der.of(Der.SEQUENCE, extension, Der.yes(), Der.of(Der.OCTET_STRING, value)));
         byte[] content = Der.of(Der.SEQUENCE, Der.of(VERSION_FIELD, Der.of(Der.INTEGER, new byte[] { 2 })),
-                Der.of(Der.INTEGER, serial), ECDSA_WITH_SHA_256, name, VALIDITY, subject, its.getEncoded(),
+                Der.of(Der.INTEGER, serial), ECDSA_WITH_SHA_256, name, VALIDITY, subject, subjectKey.getEncoded(),
                 Der.of(EXTENSIONS_FIELD, extensions));
         byte[] certificate = Der.of(Der.SEQUENCE, content, ECDSA_WITH_SHA_256,
                 Der.of(Der.BIT_STRING, new byte[1], sign(key, content)));
