@@ -47,9 +47,8 @@ public sealed interface Frame {
     }
 
     /**
-     * From a follower, after changes: who uses older values until a restart. Includes the follower itself. Sources of an
-     * earlier
-     * version ignore it.
+     * From a follower, after changes: the instances that use older values until a restart, including the follower itself.
+     * Sources of an earlier version ignore it.
      */
     record Pending(Outdated outdated) implements Frame {
     }

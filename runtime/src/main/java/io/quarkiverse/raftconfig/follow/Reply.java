@@ -52,7 +52,7 @@ public sealed interface Reply {
     }
 
     /**
-     * Who has the revision, of the followers that were connected at the time of the question.
+     * How many followers have the revision, of those that were connected at the time of the question.
      *
      * @param followers all of them
      * @param behind how many of them may lack it

@@ -215,7 +215,7 @@ public final class Serving {
         return below;
     }
 
-    /** Who has {@code revision} by now, of those that were connected at the time of a {@link Question.Await}. */
+    /** How many followers have {@code revision} now, of those connected at the time of a {@link Question.Await}. */
     public Reply.Awaited awaited(long revision, SortedMap<Long, SubtreeSummary> then) {
         return then.entrySet().stream().map(link -> {
             long count = link.getValue().followers();

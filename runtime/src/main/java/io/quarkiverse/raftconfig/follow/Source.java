@@ -29,7 +29,7 @@ final class Source {
     }
 
     /**
-     * @param isBehind whether this node has a later state: then the age of the source's state is no news
+     * @param isBehind whether this node has a later state: then the age of the source's state is irrelevant
      * @return whether the source is of another cluster than before
      */
     boolean take(long now, Frame.Alive alive, boolean isBehind) {

@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.follow;
 
 /**
- * Who gets the answer to a question.
+ * The recipient of the answer to a question.
  *
  * @param link of the follower that asks; {@link #OWN} for the application of this node
  * @param id unique on that link

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes numbers from 0 to {@link Long#MAX_VALUE} in as few groups of seven bits as possible, the lowest first, with the eighth
- * bit set if more follow. Writes strings in UTF-8, after their length in bytes.
- * If the stream fails, it throws an {@link UncheckedIOException}.
+ * bit set if more follow. Writes strings in UTF-8, after their length in bytes. If the stream fails, it throws an
+ * {@link UncheckedIOException}.
  */
 final class StateWriter {
     private final OutputStream out;

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.trial.Judge.Phase;
 
 /** One trial on one node: its own application, and the nodes below it. */
 final class Branch {
-    /** How long a node goes on without a sign from above, and how long one below may be silent. */
+    /** How long a node continues without a frame from its parent, and how long a child may be silent. */
     static final long SILENCE_MILLIS_MAX = 5_000;
 
     private final LocalInstance self;

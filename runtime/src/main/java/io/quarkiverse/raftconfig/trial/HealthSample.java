@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.trial;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One look of an application at itself.
+ * The result of one health check that an application runs on itself.
  *
  * @param beganAtMillis when it began: it says nothing about values that came later
  * @param problem null if the application is well; contains no value of a property

@@ -9,7 +9,7 @@ import io.quarkiverse.raftconfig.follow.Tally.Vote;
 
 /** The application of this node in one trial. It tries the values only if it was well before. */
 final class Subject {
-    /** An application that can't even look at itself is not fine. Longer than one look. */
+    /** Without a sample this recent, the application does not count as healthy. Longer than one sample takes. */
     private static final long SAMPLE_AGE_MILLIS_MAX = 5_000;
 
     private final LocalInstance self;
@@ -43,7 +43,7 @@ final class Subject {
         }
     }
 
-    /** Two bad looks in a row are an objection: one may have another cause. */
+    /** Two bad samples in a row are an objection: one may have another cause. */
     void sampled(long now, HealthSample sample) {
         boolean isSecond = isTrying && last != null && last.problem() != null && last.beganAtMillis() >= triesSinceMillis;
         if (isSecond && sample.problem() != null && objection == null) {

@@ -11,10 +11,10 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
  * anywhere. Runs on the loop of the port.
  */
 final class UnidentifiedConnectionLog {
-    /** The port may stay crowded: it is logged again after this time. */
+    /** The port may stay overloaded: it is logged again after this time. */
     private static final long OVERLOAD_LOG_INTERVAL_MILLIS = 60_000;
 
-    /** Within this time, each problem of strangers is logged once, in a limited number of lines. */
+    /** Within this time, each reason for a rejection is logged once per host, in a limited number of lines. */
     private static final long REJECTION_WINDOW_MILLIS = 600_000;
     private static final int REJECTIONS_LOGGED_MAX = 10;
 
@@ -27,7 +27,7 @@ final class UnidentifiedConnectionLog {
     private int closedSinceLogged;
 
     /**
-     * @param port how people call the port
+     * @param port the name of the port in log messages
      * @param setting its setting, below {@code quarkus.raft-config}
      */
     UnidentifiedConnectionLog(NodeId self, String port, String setting) {

@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.trial.LocalInstance;
 import io.quarkiverse.raftconfig.trial.Participant;
 
 /**
- * Carries out what {@link Participant} decides: lets the application of this node try values and look at itself. Thread-safe.
+ * Carries out what {@link Participant} decides: lets the local application try values and check its health. Thread-safe.
  */
 public final class ParticipantHost {
     private static final long TICK_MILLIS = 1_000;
@@ -58,7 +58,7 @@ public final class ParticipantHost {
         participant = new Participant(new LocalInstance(node, application.build(), number), application::declares);
     }
 
-    /** Handles a sign from above, and passes it on. Returns the answer. */
+    /** Handles a frame from the parent node, and passes it on. Returns the answer. */
     public Frame.Tried heard(Frame.Try request, Below below) {
         Participant.Reaction reaction;
         synchronized (this) {

@@ -40,7 +40,7 @@ final class TrialNotes {
     }
 
     /**
-     * To be called with each sign of a trial, and at least once a second while there is one.
+     * To be called with each frame of a trial, and at least once a second while there is one.
      *
      * @param present the trial in which this node is; null for none
      */
@@ -68,7 +68,7 @@ final class TrialNotes {
         this.about = about;
     }
 
-    /** @param over the last sign of a trial */
+    /** @param over the last frame of a trial */
     void ended(Frame.Try over) {
         boolean isLogged = trial != null && trial == over.trial();
         Frame.About details = over.about() == null && isLogged ? about : over.about();
