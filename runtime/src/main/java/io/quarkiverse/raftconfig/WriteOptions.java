@@ -164,8 +164,7 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
     /**
      * Lets the write return when the beans, settings and live values of this instance that follow changes use its values. If
      * one of them rejects a value, or they take longer than the timeout after the write, the write fails with
-     * {@link NotFollowed},
-     * though it was made.
+     * {@link NotFollowed}, though it was made.
      * <p>
      * It does not wait for beans during the start, or on a thread that creates a bean that follows changes.
      */

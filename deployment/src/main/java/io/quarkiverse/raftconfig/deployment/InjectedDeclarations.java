@@ -68,8 +68,9 @@ final class InjectedDeclarations {
         AnnotationValue given = property.value("name");
         String name = given != null && !given.asString().isEmpty() ? given.asString()
                 : LiveValueTransformer.defaultName(target);
-        AnnotationValue its = property.value("defaultValue");
-        defaultValue = its == null || its.asString().equals(ConfigProperty.UNCONFIGURED_VALUE) ? null : its.asString();
+        AnnotationValue declaredDefault = property.value("defaultValue");
+        defaultValue = declaredDefault == null || declaredDefault.asString().equals(ConfigProperty.UNCONFIGURED_VALUE) ? null
+                : declaredDefault.asString();
         if (target.kind() == AnnotationTarget.Kind.FIELD) {
             FieldInfo field = target.asField();
             return declared(name, field.declaringClass(), field.name());

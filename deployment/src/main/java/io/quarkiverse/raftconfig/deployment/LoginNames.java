@@ -20,8 +20,7 @@ import io.quarkus.arc.processor.InjectionPointInfo;
 
 /**
  * The names that the application's own beans of authentication and authorization read, directly or through other beans. With
- * one
- * of them, a writer could become an administrator.
+ * one of them, a writer could become an administrator.
  */
 record LoginNames(IndexView index, Collection<BeanInfo> beans, List<Declaration> declarations) {
 

@@ -40,7 +40,7 @@ import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkiverse.raftconfig.state.VisibleState;
 
-/** Who may use whom. Each package names what it may import; what is not named is forbidden. */
+/** Dependencies between packages. Each package names what it may import; what is not named is forbidden. */
 class ArchitectureTest {
     private static final String ROOT = "io.quarkiverse.raftconfig";
 

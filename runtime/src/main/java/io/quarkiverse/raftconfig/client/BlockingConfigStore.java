@@ -81,7 +81,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
 
     @Override
     public List<PlannedChange> planned(String prefix) {
-        return await(its -> new UniConfigStore(its).planned(prefix), ReadOptions.LINEARIZABLE.timeout(), NoLeader::new);
+        return await(client -> new UniConfigStore(client).planned(prefix), ReadOptions.LINEARIZABLE.timeout(), NoLeader::new);
     }
 
     @Override
@@ -122,7 +122,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
     private ConfigWatch watch(WatchStart start) {
         Watch watch = client.open(start.withClearText());
         try {
-            await(its -> Uni.createFrom().completionStage(watch::begin), start.options().timeout(), NoLeader::new);
+            await(client -> Uni.createFrom().completionStage(watch::begin), start.options().timeout(), NoLeader::new);
             return new BlockingWatch(watch, thread);
         } catch (RuntimeException e) {
             watch.close();
@@ -135,7 +135,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
         if (!options.linearizable() && state.revision() >= options.minRevision()) {
             return state;
         }
-        return await(its -> its.readClear(options), options.timeout(), NoLeader::new);
+        return await(client -> client.readClear(options), options.timeout(), NoLeader::new);
     }
 
     /** Writes as the reactive store does. If this thread stops waiting, a trial ends, and nothing is written. */
@@ -144,7 +144,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
                 .plus(TrialBeforeWrite.longest(options));
         TrialBeforeWrite trial = TrialBeforeWrite.of(options);
         try {
-            return await(its -> call.apply(new UniConfigStore(its, trial)), timeout, OutcomeUnknown::new);
+            return await(client -> call.apply(new UniConfigStore(client, trial)), timeout, OutcomeUnknown::new);
         } finally {
             if (trial != null) {
                 trial.takeBack();

@@ -39,23 +39,23 @@ import io.smallrye.mutiny.subscription.BackPressureStrategy;
  */
 public final class ConfigClient {
     private final NodeCalls calls;
-    private final WriteValidator rules;
+    private final WriteValidator validator;
     private final Writer writer;
     private final Watches watches;
     private final LiveParts parts;
     private final Supplier<Executor> answers;
 
     /** For a node without an application that follows changes. */
-    public ConfigClient(Node node, WriteValidator rules, CallingThread thread, int watchesMax) {
-        this(node, rules, thread, watchesMax, new LiveParts(ClearState.EMPTY::seen, Runnable::run));
+    public ConfigClient(Node node, WriteValidator validator, CallingThread thread, int watchesMax) {
+        this(node, validator, thread, watchesMax, new LiveParts(ClearState.EMPTY::seen, Runnable::run));
     }
 
     /** @param watchesMax the most watches that may be open at once */
-    public ConfigClient(Node node, WriteValidator rules, CallingThread thread, int watchesMax, LiveParts parts) {
+    public ConfigClient(Node node, WriteValidator validator, CallingThread thread, int watchesMax, LiveParts parts) {
         this.parts = parts;
         this.calls = new NodeCalls(node, thread);
-        this.rules = rules;
-        this.writer = new Writer(calls, rules);
+        this.validator = validator;
+        this.writer = new Writer(calls, validator);
         this.watches = new Watches(watchesMax);
         this.answers = thread::answers;
         node.addListener(watches);
@@ -64,7 +64,7 @@ public final class ConfigClient {
     private ConfigClient(ConfigClient client, Executor answers) {
         this.parts = client.parts;
         this.calls = client.calls;
-        this.rules = client.rules;
+        this.validator = client.validator;
         this.writer = client.writer;
         this.watches = client.watches;
         this.answers = () -> answers;
@@ -79,8 +79,8 @@ public final class ConfigClient {
         return calls;
     }
 
-    public WriteValidator rules() {
-        return rules;
+    public WriteValidator validator() {
+        return validator;
     }
 
     public Writer writer() {
@@ -132,12 +132,12 @@ public final class ConfigClient {
 
     /** {@link #state} with secrets in clear text, for the application only. */
     ClearState clearState() {
-        return rules.encryption().clear(calls.node().state());
+        return validator.encryption().clear(calls.node().state());
     }
 
     /** As {@link #read}, with secrets in clear text. */
     Uni<ClearState> readClear(ReadOptions options) {
-        return uni(() -> calls.reading(options)).map(rules.encryption()::clear);
+        return uni(() -> calls.reading(options)).map(validator.encryption()::clear);
     }
 
     /** The whole state, as fresh as {@code options} require, with secrets as they are stored. */
@@ -149,7 +149,7 @@ public final class ConfigClient {
 
     /** As {@link StoredSecrets#encrypt}. */
     public Uni<StoredSecrets.Done> encryptStoredSecrets(String by, Duration timeout) {
-        return uni(() -> new StoredSecrets(calls, rules.encryption()).encrypt(by, timeout));
+        return uni(() -> new StoredSecrets(calls, validator.encryption()).encrypt(by, timeout));
     }
 
     /** The cluster of this node; empty until it belongs to one. On a follower it changes if the cluster is replaced. */

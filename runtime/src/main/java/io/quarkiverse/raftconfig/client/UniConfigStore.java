@@ -130,7 +130,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
         return new Outcome.Applied(outcome.revision(), outcome.succeeded(), outcome.results().stream().map(it -> {
             Property written = it.property();
             return written == null ? it
-                    : new Outcome.Result(it.name(), client.rules().encryption().clear(written), it.existed());
+                    : new Outcome.Result(it.name(), client.validator().encryption().clear(written), it.existed());
         }).toList(), outcome.repeated());
     }
 

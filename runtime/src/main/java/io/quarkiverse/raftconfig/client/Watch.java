@@ -61,7 +61,7 @@ public final class Watch implements AutoCloseable {
         ReadOptions options = start.options();
         if (start.isWithSnapshot()) {
             return client.calls().reading(options).thenAccept(state -> {
-                snapshot = () -> start.inClearText() ? client.rules().encryption().clear(state) : state.visible();
+                snapshot = () -> start.inClearText() ? client.validator().encryption().clear(state) : state.visible();
                 repairs = state.repairs();
                 place = state.revision();
             });

@@ -28,8 +28,8 @@ public record WatchStart(String prefix, long from, String clusterId, ReadOptions
         return new WatchStart(prefix, from, "", options, false);
     }
 
-    public WatchStart in(String itsCluster) {
-        return new WatchStart(prefix, from, itsCluster, options, inClearText);
+    public WatchStart in(String clusterId) {
+        return new WatchStart(prefix, from, clusterId, options, inClearText);
     }
 
     WatchStart withClearText() {

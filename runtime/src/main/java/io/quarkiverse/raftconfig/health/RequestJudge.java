@@ -100,15 +100,15 @@ public class RequestJudge implements Judge {
     }
 
     @Override
-    public synchronized @Nullable String problem(Phase its) {
+    public synchronized @Nullable String problem(Phase requested) {
         long now = System.nanoTime();
         askedNanos = now;
-        if (!isWatching || its != phase) {
+        if (!isWatching || requested != phase) {
             ended = 0;
             failed = 0;
-            usualShare = its == Phase.BEFORE ? 0 : usualShare;
+            usualShare = requested == Phase.BEFORE ? 0 : usualShare;
             isWatching = true;
-            phase = its;
+            phase = requested;
             phaseBeganNanos = now;
         }
         long hanging = open.entrySet().stream().filter(it -> now - it.getValue() > HANGS_NANOS
@@ -118,7 +118,7 @@ public class RequestJudge implements Judge {
         long bad = failed + hanging;
         seen = all;
         double share = all == 0 ? 0 : (double) bad / all;
-        if (its == Phase.BEFORE) {
+        if (requested == Phase.BEFORE) {
             usualShare = share;
             return null;
         }

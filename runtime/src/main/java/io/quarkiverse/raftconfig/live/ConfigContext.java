@@ -72,8 +72,8 @@ public final class ConfigContext implements InjectableContext {
      *
      * @param rounds begins a round in the background, and completes when it has ended
      */
-    void use(RunningConfig its, Supplier<CompletableFuture<Void>> rounds) {
-        config = its;
+    void use(RunningConfig config, Supplier<CompletableFuture<Void>> rounds) {
+        this.config = config;
         catchUp = rounds;
     }
 

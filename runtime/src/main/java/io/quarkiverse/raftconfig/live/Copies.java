@@ -24,9 +24,9 @@ import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.InjectableBean;
 
 /**
- * Notes what code has seen whose results last until a restart: the start of the application, and the code with
- * {@link MayCopy}. Such code may keep the values of a mapping or bean that the setting {@code live} has made follow, so each of
- * its calls becomes a {@link Copy}. Thread-safe.
+ * Notes what code has seen whose results last until a restart: the start of the application, and the code with {@link MayCopy}.
+ * Such code may keep the values of a mapping or bean that the setting {@code live} has made follow, so each of its calls
+ * becomes a {@link Copy}. Thread-safe.
  */
 final class Copies {
     /** Classes that only pass a call on. */

@@ -114,12 +114,12 @@ final class Creation {
 
     void destroy() {
         calls.markDestroyed();
-        Object its = instance;
+        Object created = instance;
         try {
-            if (its == null) {
+            if (created == null) {
                 dependents.release();
             } else {
-                bean.destroy(its, dependents);
+                bean.destroy(created, dependents);
             }
         } catch (RuntimeException e) {
             RaftConfigLog.LOG.notDestroyed(describe(bean), Stale.reason(e));

@@ -100,7 +100,7 @@ public interface RaftConfigLog extends BasicLogger {
     @Message(id = 1109, value = "Node %s: no cluster is founded with node %s, which lists the members %s in "
             + "quarkus.raft-config.members, while this node lists %s. Set the same list on all nodes; until then there "
             + "is no cluster.")
-    void otherMembersListed(String nodeId, String founder, String its, String own);
+    void otherMembersListed(String nodeId, String founder, String founderMembers, String own);
 
     @LogMessage(level = Logger.Level.ERROR)
     @Message(id = 1110, value = "Node %s rejects writes and linearizable reads: %s. It still votes and stores entries, "

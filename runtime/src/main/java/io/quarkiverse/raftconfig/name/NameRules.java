@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * of the application's security refer. They are found while the application starts.
  * <p>
  * There are two exceptions: administrators may write log levels, and {@link StorableSettings} are only protected on request. A
- * rule
- * for one name of such a setting holds for all of them.
+ * rule for one name of such a setting holds for all of them.
  * <p>
  * What a setting needs, the names need to which it refers: otherwise {@code payments.limit=${bank.limit}} would be a way around
  * the approval of {@code payments.limit}.

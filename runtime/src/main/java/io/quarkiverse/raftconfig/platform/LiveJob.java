@@ -44,7 +44,7 @@ final class LiveJob {
     private final Scheduled schedule;
     private final Supplier<ScheduledInvoker> newInvoker;
     private final Instant notBefore;
-    private final JobInterval rhythm;
+    private final JobInterval jobInterval;
     private boolean hasBegun;
     /** Null while the job is off. */
     private volatile @Nullable Trigger trigger;
@@ -64,7 +64,7 @@ final class LiveJob {
         this.newInvoker = newInvoker;
         this.notBefore = thisSecond().plusMillis(schedule.delay() > 0 ? schedule.delayUnit().toMillis(schedule.delay())
                 : schedule.delayed().isEmpty() ? 0 : SchedulerUtils.parseDelayedAsMillis(schedule));
-        this.rhythm = new JobInterval(notBefore);
+        this.jobInterval = new JobInterval(notBefore);
         Trigger declared = scheduler.api().getScheduledJob(identity);
         if (declared != null && method.equals(declared.getMethodDescription())) {
             this.trigger = declared;
@@ -88,7 +88,7 @@ final class LiveJob {
             return false;
         }
         hasBegun = true;
-        rhythm.change(times.interval(), thisSecond());
+        jobInterval.change(times.interval(), thisSecond());
         return true;
     }
 
@@ -122,10 +122,10 @@ final class LiveJob {
             isPaused = scheduler.api().isPaused(identity);
             if (!Objects.equals(old.getPreviousFireTime(), given)) {
                 previousRun = old.getPreviousFireTime();
-                rhythm.ran(previousRun);
+                jobInterval.ran(previousRun);
             }
         }
-        rhythm.change(times.interval(), now.truncatedTo(ChronoUnit.SECONDS));
+        jobInterval.change(times.interval(), now.truncatedTo(ChronoUnit.SECONDS));
         if (wanted != null) {
             if (!notBefore.isAfter(now)) {
                 continueRuns(wanted, times.interval(), now);
@@ -143,7 +143,7 @@ final class LiveJob {
     /** A trigger computes its next run from its previous one. So it gets the real one, unless it would run at once then. */
     private void continueRuns(Trigger wanted, @Nullable Duration interval, Instant now) {
         if (interval != null) {
-            scheduler.setPreviousFireTime(wanted, Objects.requireNonNull(rhythm.next()).minus(interval));
+            scheduler.setPreviousFireTime(wanted, Objects.requireNonNull(jobInterval.next()).minus(interval));
             return;
         }
         Instant previous = Objects.requireNonNullElse(previousRun, now);

@@ -24,10 +24,10 @@ import io.quarkiverse.raftconfig.trial.Judge.Phase;
  *
  * @param uses knows which properties it reads
  * @param conditions as {@link #condition}
- * @param judgement null if the application does not see new values
+ * @param monitor null if the application does not see new values
  */
 record LocalApplication(Build build, PropertyUses uses, InquiryAnswers answers, Supplier<CompletionStage<Instances>> conditions,
-        ShownState state, LiveParts parts, @Nullable TrialHealthMonitor judgement) implements Application {
+        ShownState state, LiveParts parts, @Nullable TrialHealthMonitor monitor) implements Application {
     @Override
     public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
         return answers.answer(inquiry, timeoutMillis);
@@ -39,8 +39,8 @@ record LocalApplication(Build build, PropertyUses uses, InquiryAnswers answers, 
     }
 
     @Override
-    public boolean declares(List<String> its) {
-        return its.stream().anyMatch(name -> !uses.isOfInactiveProfile(name) && uses.mayUse(name));
+    public boolean declares(List<String> propertyNames) {
+        return propertyNames.stream().anyMatch(name -> !uses.isOfInactiveProfile(name) && uses.mayUse(name));
     }
 
     @Override
@@ -50,7 +50,7 @@ record LocalApplication(Build build, PropertyUses uses, InquiryAnswers answers, 
 
     @Override
     public CompletionStage<HealthSample> look(long now, Phase phase) {
-        return judgement == null ? Application.super.look(now, phase) : judgement.look(now, phase);
+        return monitor == null ? Application.super.look(now, phase) : monitor.look(now, phase);
     }
 
     @Override

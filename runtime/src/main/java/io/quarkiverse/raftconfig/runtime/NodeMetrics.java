@@ -160,8 +160,8 @@ record NodeMetrics(RunningNode node, MetricsFactory factory, Map<String, Metrics
     }
 
     private static double lag(NodeStatus status, NodeId peer) {
-        NodeStatus.Peer its = status.peers().get(peer);
-        return its == null || its.matchIndex() < 0 ? Double.NaN : status.lastLogIndex() - its.matchIndex();
+        NodeStatus.Peer peerStatus = status.peers().get(peer);
+        return peerStatus == null || peerStatus.matchIndex() < 0 ? Double.NaN : status.lastLogIndex() - peerStatus.matchIndex();
     }
 
     private static int flag(boolean isSo) {

@@ -122,8 +122,8 @@ public class RaftConfigProducers {
     ConfigClient client(Node node, LocalChecks checks, CallingThread thread) {
         RunningNode running = RaftConfigHolder.running();
         Settings settings = running.settings();
-        WriteValidator rules = new WriteValidator(settings.writeLimits(), checks, running.encryption());
-        ConfigClient client = new ConfigClient(node, rules, thread, settings.mapping().limits().watches(),
+        WriteValidator validator = new WriteValidator(settings.writeLimits(), checks, running.encryption());
+        ConfigClient client = new ConfigClient(node, validator, thread, settings.mapping().limits().watches(),
                 application().parts());
         running.usedBy(client);
         return client;

@@ -49,7 +49,7 @@ import io.smallrye.config.SmallRyeConfig;
 
 /** The application can be asked about values: by writes on this node, by the HTTP API, and by other nodes. */
 record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldValues held, OldValues oldValues, Shadows shadows,
-        HypotheticalConfig imagined) implements StartPhase {
+        HypotheticalConfig hypothetical) implements StartPhase {
 
     static Running of(Configured configured) {
         Booting booting = configured.booting();
@@ -62,10 +62,10 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
                 new Keepers.Start(booting.attempt().first().imagined(), booting.earlyClasses(),
                         config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames()));
         PropertyUses uses = new PropertyUses(schema, seen, readers, names, configured.profiles(), configured.parts(), keepers);
-        HypotheticalConfig imagined = new HypotheticalConfig(schema, config, booting.source(), booting.reads(),
+        HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, booting.source(), booting.reads(),
                 booting.recipe(),
                 configured.classes());
-        OldValues oldValues = new OldValues(schema, uses, keepers, seen, imagined, booting.values().state());
+        OldValues oldValues = new OldValues(schema, uses, keepers, seen, hypothetical, booting.values().state());
         Shadows shadows = new Shadows(config, booting.source(),
                 // Fault Tolerance is not live, and prefers its names in a fixed order.
                 name -> schema.effect(name) == Effect.LIVE ? names.namesOfSetting(name) : List.of());
@@ -73,8 +73,8 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
         if (tie != null) {
             RaftConfigLog.LOG.sameOrdinal(String.valueOf(tie.source()), tie.ordinal(), tie.name());
         }
-        return new Running(configured, uses, keepers, new HeldValues(schema, uses, keepers, imagined), oldValues, shadows,
-                imagined);
+        return new Running(configured, uses, keepers, new HeldValues(schema, uses, keepers, hypothetical), oldValues, shadows,
+                hypothetical);
     }
 
     /** None if the application has stopped meanwhile. */
@@ -100,7 +100,7 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
         // With these settings the store is known to be shared, also while the other application is down.
         boolean isShared = hasName() || settings.followers().settings();
         return new LocalChecks(schema, uses, values,
-                new NextStart(schema, uses, imagined, values, new MappingValidator(() -> validator)),
+                new NextStart(schema, uses, hypothetical, values, new MappingValidator(() -> validator)),
                 profile -> isShared || booting().node().node().isProfileOfAnother(profile), settings.followers().settings());
     }
 

@@ -160,22 +160,22 @@ public final class RunningNode implements NodeHealth, AutoCloseable {
         }
     }
 
-    /** @param its client, whose watches and trials end when the application stops */
-    void usedBy(ConfigClient its) {
-        client = its;
+    /** @param client client, whose watches and trials end when the application stops */
+    void usedBy(ConfigClient client) {
+        this.client = client;
     }
 
     /** Ends requests that would otherwise never end, and that the stop of the application might wait for. */
     void endWatchesAndTrials() {
-        ConfigClient its = client;
-        if (its != null) {
-            its.endWatchesAndTrials();
+        ConfigClient current = client;
+        if (current != null) {
+            current.endWatchesAndTrials();
         }
     }
 
     int openWatches() {
-        ConfigClient its = client;
-        return its == null ? 0 : its.openWatches();
+        ConfigClient current = client;
+        return current == null ? 0 : current.openWatches();
     }
 
     /** Runs {@code task} on the loop, where it must not block, after {@code delay}. */

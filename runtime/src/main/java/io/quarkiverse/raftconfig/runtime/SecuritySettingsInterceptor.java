@@ -31,14 +31,14 @@ public final class SecuritySettingsInterceptor implements ConfigSourceIntercepto
     private transient volatile @Nullable NameRules names;
     private transient volatile @Nullable RaftConfigSource source;
 
-    /** From now on, reports references to {@code its} rules. */
-    void reportsTo(NameRules its) {
-        names = its;
+    /** From now on, reports references to {@code rules} rules. */
+    void reportsTo(NameRules rules) {
+        names = rules;
     }
 
-    /** From now on, hides the values of {@code its} from security settings. */
-    void guardsAgainst(RaftConfigSource its) {
-        source = its;
+    /** From now on, hides the values of {@code source} from security settings. */
+    void guardsAgainst(RaftConfigSource source) {
+        this.source = source;
     }
 
     /**

@@ -47,19 +47,19 @@ final class StateKeeper implements FollowerNode.Keeper {
     }
 
     private void write() {
-        FeedStatus its = latest;
+        FeedStatus status = latest;
         latest = null;
-        if (its != null) {
-            long confirmedAtMillis = loop.wallClockMillis() - (loop.nowMillis() - its.confirmedAtMillis());
-            files.execute(() -> write(its, confirmedAtMillis));
+        if (status != null) {
+            long confirmedAtMillis = loop.wallClockMillis() - (loop.nowMillis() - status.confirmedAtMillis());
+            files.execute(() -> write(status, confirmedAtMillis));
         }
     }
 
-    private void write(FeedStatus its, long confirmedAtMillis) {
+    private void write(FeedStatus status, long confirmedAtMillis) {
         try {
             StepWriter step = new StepWriter();
-            step.begin(its.state());
-            directory.write(new FollowedState.Kept(its.cluster(), its.formerClusters(),
+            step.begin(status.state());
+            directory.write(new FollowedState.Kept(status.cluster(), status.formerClusters(),
                     Bytes.wrap(step.next(Integer.MAX_VALUE)), confirmedAtMillis));
         } catch (IOException | RuntimeException e) {
             RaftConfigLog.LOG.followedStateNotKept(nodeId, String.valueOf(e.getMessage()));

@@ -58,8 +58,8 @@ final class TrialHealthMonitor {
         boolean hasSeenWork = false;
         for (Judge judge : judges) {
             // Each of them must see what is usual.
-            String its = judge.problem(phase);
-            problem = problem == null ? its : problem;
+            String found = judge.problem(phase);
+            problem = problem == null ? found : problem;
             looksAt.add(judge.looksAt());
             hasSeenWork |= judge.hasSeenWork();
         }

@@ -71,8 +71,8 @@ final class WriteSpans implements WriteTracer {
     /** For the OpenTelemetry of the application, which may be switched off. */
     static WriteSpans ofApplication(RunningNode node) {
         return new WriteSpans(node.status().identity().nodeId().value(), node::isOnLoop, () -> {
-            InstanceHandle<OpenTelemetry> its = Arc.container().instance(OpenTelemetry.class);
-            return its.isAvailable() ? its.get() : OpenTelemetry.noop();
+            InstanceHandle<OpenTelemetry> handle = Arc.container().instance(OpenTelemetry.class);
+            return handle.isAvailable() ? handle.get() : OpenTelemetry.noop();
         });
     }
 
@@ -105,12 +105,12 @@ final class WriteSpans implements WriteTracer {
     }
 
     private SpanBuilder builder(String name, SpanKind kind) {
-        var its = tracer;
-        if (its == null) {
-            its = openTelemetry.get().getTracer("io.quarkiverse.raftconfig");
-            tracer = its;
+        var current = tracer;
+        if (current == null) {
+            current = openTelemetry.get().getTracer("io.quarkiverse.raftconfig");
+            tracer = current;
         }
-        return its.spanBuilder(name).setSpanKind(kind).setAttribute(NODE, node);
+        return current.spanBuilder(name).setSpanKind(kind).setAttribute(NODE, node);
     }
 
     /** No message of a failure: it could name properties. */

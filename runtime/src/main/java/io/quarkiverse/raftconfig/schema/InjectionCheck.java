@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.smallrye.config.inject.ConfigProducerUtil;
 
 /** SmallRye Config must be able to inject a {@code @ConfigProperty}: for a list or map, with all its keys and elements. */
-record InjectionCheck(Declaration point, AffectedNames causes, HypotheticalConfig config) implements StartupCheck {
+record InjectionCheck(Declaration point, AffectedNames affected, HypotheticalConfig config) implements StartupCheck {
 
     @Override
     public boolean combinesValues() {
@@ -33,7 +33,7 @@ record InjectionCheck(Declaration point, AffectedNames causes, HypotheticalConfi
                 return point.required() ? List.of(StartupCheck.missing(point.name(), point.declaredBy(), "")) : List.of();
             }
             return canBeInjected(names) ? List.of()
-                    : List.of(causes.violation(causes.below(point.name()).findFirst().orElse(point.name()),
+                    : List.of(affected.violation(affected.below(point.name()).findFirst().orElse(point.name()),
                             "can't be used by " + point.declaredBy() + ", which declares " + point.type() + " for "
                                     + PropertyName.printable(point.name()) + ": a key, an element or the value does not fit"));
         });
@@ -43,8 +43,8 @@ record InjectionCheck(Declaration point, AffectedNames causes, HypotheticalConfi
         if (!point.type().hasSeveral()) {
             return Set.of();
         }
-        return quick && !causes.areIndirectBelow(point.name()) && causes.below(point.name()).allMatch(config::isSet)
-                ? config.listed(point.name(), state, causes.below(point.name()).collect(Collectors.toSet()))
+        return quick && !affected.areIndirectBelow(point.name()) && affected.below(point.name()).allMatch(config::isSet)
+                ? config.listed(point.name(), state, affected.below(point.name()).collect(Collectors.toSet()))
                 : config.listed(point.name());
     }
 

@@ -93,13 +93,13 @@ public final class Keepers {
                 .collect(Collectors.toMap(Declaration::name, Declaration::declaredBy, (first, other) -> first));
     }
 
-    /** Whether what the setting {@code live} has made follow keeps its value of {@code name}. */
-    boolean hold(String name) {
+    /** Whether {@code live=safe} holds back new values of {@code name}, because a place keeps the old one. */
+    boolean isHeld(String name) {
         return start.holdsNames && !of(name).isEmpty();
     }
 
-    /** As {@link #hold}, but only by keepers that each instance of this build has. */
-    boolean holdEverywhere(String name) {
+    /** As {@link #isHeld}, but only by keepers that each instance of this build has. */
+    boolean isHeldEverywhere(String name) {
         return start.holdsNames && of(name).stream().anyMatch(it -> it.copy == null || it.copy.isOfStart());
     }
 

@@ -17,7 +17,7 @@ import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
 /** SmallRye Config must be able to build mappings of the application, with their constraints, and without unknown names. */
-record MappingCheck(MappingGroup group, AffectedNames causes, Schema schema, HypotheticalConfig config,
+record MappingCheck(MappingGroup group, AffectedNames affected, Schema schema, HypotheticalConfig config,
         ConfigValidator validator)
         implements
             StartupCheck {
@@ -38,8 +38,8 @@ record MappingCheck(MappingGroup group, AffectedNames causes, Schema schema, Hyp
     @Override
     public List<Violation> problems(HypotheticalState state, boolean quick) {
         return config.showing(state, () -> {
-            Set<String> names = quick && !causes.areIndirectBelow(group.prefix())
-                    ? listed(state, causes.names())
+            Set<String> names = quick && !affected.areIndirectBelow(group.prefix())
+                    ? listed(state, affected.names())
                     : config.listed(group.prefix());
             names.removeIf(config::isLateDefault);
             return inBatches(names, state).stream().flatMap(it -> problems(it).stream()).distinct().toList();
@@ -86,7 +86,7 @@ record MappingCheck(MappingGroup group, AffectedNames causes, Schema schema, Hyp
         // The library also looks up the names that it rejects, so only a build that accepts them shows what is read.
         Set<String> read = new TreeSet<>();
         RuntimeException lenient = failure(names, false, read::add);
-        return new MappingFailure(group, causes, schema, config, names, read).violations(lenient);
+        return new MappingFailure(group, affected, schema, config, names, read).violations(lenient);
     }
 
     /** Null if the mappings can be built. */

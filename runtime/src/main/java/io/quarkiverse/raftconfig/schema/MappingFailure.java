@@ -24,7 +24,7 @@ import io.smallrye.config.SmallRyeConfig;
  * @param listed the names that the configuration had
  * @param read the names that the mappings have looked up
  */
-record MappingFailure(MappingGroup group, AffectedNames causes, Schema schema, HypotheticalConfig config, Set<String> listed,
+record MappingFailure(MappingGroup group, AffectedNames affected, Schema schema, HypotheticalConfig config, Set<String> listed,
         Set<String> read) {
 
     private static final String TOGETHER = ". Write or remove all parts that belong together in one request: PATCH /properties, a "
@@ -43,8 +43,8 @@ record MappingFailure(MappingGroup group, AffectedNames causes, Schema schema, H
         if (!found.isEmpty()) {
             return found;
         }
-        String first = causes.below(group.prefix()).findFirst().orElse(group.prefix());
-        return List.of(causes.violation(first, "can't be used by " + group.owner(first) + ": "
+        String first = affected.below(group.prefix()).findFirst().orElse(group.prefix());
+        return List.of(affected.violation(first, "can't be used by " + group.owner(first) + ": "
                 + (failure == null || failure instanceof ConfigValidationException
                         ? "the key of a map has the wrong type, an element does not fit, or a constraint on several "
                                 + "properties is violated"
@@ -52,8 +52,8 @@ record MappingFailure(MappingGroup group, AffectedNames causes, Schema schema, H
     }
 
     private List<Violation> unread() {
-        return causes.below(group.prefix()).filter(it -> listed.contains(it) && !read.contains(it))
-                .map(it -> causes.violation(it, "would prevent the start: " + group.owner(it) + " does not read it, and "
+        return affected.below(group.prefix()).filter(it -> listed.contains(it) && !read.contains(it))
+                .map(it -> affected.violation(it, "would prevent the start: " + group.owner(it) + " does not read it, and "
                         + "SmallRye Config rejects such names. " + SmallRyeConfig.SMALLRYE_CONFIG_MAPPING_VALIDATE_UNKNOWN
                         + "=false in the application permits it"))
                 .toList();
@@ -74,7 +74,7 @@ record MappingFailure(MappingGroup group, AffectedNames causes, Schema schema, H
         ConfigValue value = config.value(name);
         if (value.hasProblems()) {
             List<String> references = config.missingReferences(name);
-            List<String> removed = references.stream().filter(causes::isWritten).toList();
+            List<String> removed = references.stream().filter(affected::isWritten).toList();
             return removed.isEmpty() ? references : removed;
         }
         return value.getValue() == null && listed.stream().noneMatch(it -> it.startsWith(name + "[")) ? List.of(name)
@@ -94,8 +94,8 @@ record MappingFailure(MappingGroup group, AffectedNames causes, Schema schema, H
                         : firstByElement.putIfAbsent(name.substring(0, segment.start()) + '"' + key(segment), name);
                 boolean isClash = first != null && !Name.isBelow(segment.upToHere(), first)
                         && !(read.contains(first) && read.contains(name));
-                if (first != null && isClash && (causes.isWritten(first) || causes.isWritten(name))) {
-                    problems.add(causes.isWritten(first) ? inTwoForms(first, name) : inTwoForms(name, first));
+                if (first != null && isClash && (affected.isWritten(first) || affected.isWritten(name))) {
+                    problems.add(affected.isWritten(first) ? inTwoForms(first, name) : inTwoForms(name, first));
                 }
             }
         }

@@ -68,14 +68,14 @@ public final class NextStart {
         if (readers == null || config.mayReplaceList(change)) {
             return true;
         }
-        List<StartupCheck> needs = needs(alone, readers);
-        if (needs.isEmpty() || change.value() == null
-                || needs.stream().anyMatch(
+        List<StartupCheck> checks = checksFor(alone, readers);
+        if (checks.isEmpty() || change.value() == null
+                || checks.stream().anyMatch(
                         it -> it.combinesValues() || it instanceof PlatformCheck || it instanceof RecordedStepCheck)) {
-            return !needs.isEmpty();
+            return !checks.isEmpty();
         }
         HypotheticalState state = ClearState.EMPTY.after(alone);
-        return needs.stream().anyMatch(it -> !it.problems(state, true).isEmpty());
+        return checks.stream().anyMatch(it -> !it.problems(state, true).isEmpty());
     }
 
     /**
@@ -84,48 +84,48 @@ public final class NextStart {
      */
     public List<Violation> problems(List<Change> changes, HypotheticalState before) {
         HypotheticalState after = before.after(changes);
-        return needs(config.withReplacedLists(changes, before, after), uses.readers()).stream()
-                .flatMap(need -> newProblems(need, before, after).stream()).distinct().toList();
+        return checksFor(config.withReplacedLists(changes, before, after), uses.readers()).stream()
+                .flatMap(check -> newProblems(check, before, after).stream()).distinct().toList();
     }
 
-    private List<Violation> newProblems(StartupCheck need, HypotheticalState before, HypotheticalState after) {
-        List<Violation> found = need.problems(after, true);
-        if (found.isEmpty() || !isMet(need, before)) {
+    private List<Violation> newProblems(StartupCheck check, HypotheticalState before, HypotheticalState after) {
+        List<Violation> found = check.problems(after, true);
+        if (found.isEmpty() || !passes(check, before)) {
             return List.of();
         }
-        return need.hasQuickCheck() ? need.problems(after, false) : found;
+        return check.hasQuickCheck() ? check.problems(after, false) : found;
     }
 
-    /** If it is not, the stored values are wrong already, or the check can't run here. A write may be a step of the repair. */
-    private boolean isMet(StartupCheck need, HypotheticalState before) {
-        List<Violation> problems = need.problems(before, false);
+    /** If it fails, the stored values are wrong already, or the check can't run here. A write may be a step of the repair. */
+    private boolean passes(StartupCheck check, HypotheticalState before) {
+        List<Violation> problems = check.problems(before, false);
         problems.stream().findFirst().filter(it -> logged.size() < LOGGED_MAX && logged.add(it))
                 .ifPresent(it -> RaftConfigLog.LOG.failsAlready(it.name(), it.message()));
         return problems.isEmpty();
     }
 
-    private List<StartupCheck> needs(List<Change> changes, Readers readers) {
+    private List<StartupCheck> checksFor(List<Change> changes, Readers readers) {
         // Log levels have a check of their own, which is much quicker than the mapping of all log settings.
-        AffectedNames causes = new AffectedNames(changes.stream().filter(it -> LogLevel.category(it.name()) == null).toList(),
+        AffectedNames affected = new AffectedNames(changes.stream().filter(it -> LogLevel.category(it.name()) == null).toList(),
                 readers);
         Set<String> around = new TreeSet<>();
-        causes.names().forEach(name -> {
+        affected.names().forEach(name -> {
             around.add("");
             around.addAll(Name.of(name).beginnings());
         });
-        List<StartupCheck> needs = new ArrayList<>();
-        Stream.concat(causes.indirect().stream(), causes.revealed().stream()).map(Schema::withoutWildcards).distinct()
+        List<StartupCheck> checks = new ArrayList<>();
+        Stream.concat(affected.indirect().stream(), affected.revealed().stream()).map(Schema::withoutWildcards).distinct()
                 .filter(it -> !schema.declarationsOf(it).isEmpty())
-                .forEach(it -> needs.add(new ReaderCheck(it, causes, readers.inputs(it), schema, values, config)));
-        among(groupsByPrefix, around).forEach(it -> needs.add(new MappingCheck(it, causes, schema, config, validator)));
-        among(pointsByName, around).stream().filter(causes::concern)
-                .forEach(it -> needs.add(new InjectionCheck(it, causes, config)));
-        among(platformByPrefix, around).forEach(it -> needs.add(new PlatformCheck(it, causes, readers, config)));
-        causes.names().stream().filter(causes::isWritten).flatMap(it -> readers.stepsReading(it).stream()).distinct()
-                .forEach(it -> needs.add(new RecordedStepCheck(it, causes, config)));
+                .forEach(it -> checks.add(new ReaderCheck(it, affected, readers.inputs(it), schema, values, config)));
+        among(groupsByPrefix, around).forEach(it -> checks.add(new MappingCheck(it, affected, schema, config, validator)));
+        among(pointsByName, around).stream().filter(affected::concern)
+                .forEach(it -> checks.add(new InjectionCheck(it, affected, config)));
+        among(platformByPrefix, around).forEach(it -> checks.add(new PlatformCheck(it, affected, readers, config)));
+        affected.names().stream().filter(affected::isWritten).flatMap(it -> readers.stepsReading(it).stream()).distinct()
+                .forEach(it -> checks.add(new RecordedStepCheck(it, affected, config)));
         changes.stream().filter(it -> it.value() != null).map(Change::name).forEach(name -> settings.settingsOf(name).stream()
-                .filter(it -> it.names().contains(name)).forEach(it -> needs.add(new OneNameCheck(name, it.names()))));
-        return needs;
+                .filter(it -> it.names().contains(name)).forEach(it -> checks.add(new OneNameCheck(name, it.names()))));
+        return checks;
     }
 
     private static <T> List<T> among(Map<String, List<T>> all, Set<String> keys) {

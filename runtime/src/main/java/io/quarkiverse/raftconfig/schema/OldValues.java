@@ -75,8 +75,8 @@ public final class OldValues {
      * @param beans for some of the {@link #keepingClasses}, whether each of its beans exists
      */
     public synchronized void follow(Map<String, List<BooleanSupplier>> beans) {
-        beans.forEach((type, its) -> {
-            missing.put(type, new ArrayList<>(its));
+        beans.forEach((type, creations) -> {
+            missing.put(type, new ArrayList<>(creations));
             created.put(type, List.of());
         });
         noteCreated(() -> atStart);

@@ -11,13 +11,13 @@ import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 
 /** SmallRye Config must be able to build a mapping of Quarkus or of an extension, and the rules of that extension must hold. */
-record PlatformCheck(ConfigClass mapping, AffectedNames causes, Readers readers,
+record PlatformCheck(ConfigClass mapping, AffectedNames affected, Readers readers,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override
     public boolean combinesValues() {
         return !readers.rulesOf(mapping.getType()).isEmpty()
-                || causes.below(mapping.getPrefix()).anyMatch(it -> readers.inputs(it).areCombined());
+                || affected.below(mapping.getPrefix()).anyMatch(it -> readers.inputs(it).areCombined());
     }
 
     @Override
@@ -27,9 +27,9 @@ record PlatformCheck(ConfigClass mapping, AffectedNames causes, Readers readers,
             return List.of();
         }
         // Of the names of one setting, the shortest is the one that people write.
-        String setting = causes.below(mapping.getPrefix()).min(Comparator.comparingInt(String::length)).orElseThrow();
-        return List.of(causes.violation(setting,
-                (causes.isWritten(setting) ? "" : "changes " + PropertyName.printable(setting) + ", which then ")
+        String setting = affected.below(mapping.getPrefix()).min(Comparator.comparingInt(String::length)).orElseThrow();
+        return List.of(affected.violation(setting,
+                (affected.isWritten(setting) ? "" : "changes " + PropertyName.printable(setting) + ", which then ")
                         + "can't be used by " + mapping.getType().getName() + ": it needs " + expected));
     }
 

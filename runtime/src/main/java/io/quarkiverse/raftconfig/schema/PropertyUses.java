@@ -68,7 +68,7 @@ public final class PropertyUses {
     /** With all reads so far. May block. */
     Readers readers() {
         readers.refresh((reader, inputs) -> References.restrict(names, reader, inputs,
-                !isKept(reader, own(reader, keepers.holdEverywhere(reader)))));
+                !isKept(reader, own(reader, keepers.isHeldEverywhere(reader)))));
         return readers;
     }
 
@@ -82,7 +82,7 @@ public final class PropertyUses {
     public Effect effect(String name) {
         readers();
         // Code that asks for new values still gets them, but the change is complete only after a restart.
-        return keepers.hold(Name.of(name).withoutProfile()) ? Effect.RESTART : known(name);
+        return keepers.isHeld(Name.of(name).withoutProfile()) ? Effect.RESTART : known(name);
     }
 
     /** Whether the application may use {@code name}. Never blocks, so it may miss the very latest reads. */
@@ -104,7 +104,7 @@ public final class PropertyUses {
 
     private Effect recorded(String name) {
         String plain = Name.of(name).withoutProfile();
-        boolean isHeld = keepers.holdEverywhere(plain);
+        boolean isHeld = keepers.isHeldEverywhere(plain);
         Effect effect = own(plain, isHeld);
         for (String reader : readers.of(plain)) {
             // Only a stored log level is applied at once, not what a deployed one refers to.
@@ -148,9 +148,9 @@ public final class PropertyUses {
     public Effect effect(Declaration place) {
         readers();
         if (place.live()) {
-            return keepers.hold(place.name()) ? Effect.RESTART : Effect.LIVE;
+            return keepers.isHeld(place.name()) ? Effect.RESTART : Effect.LIVE;
         }
-        return place.has(Trait.LIFETIME_UNKNOWN) && isReadByCreation(place.name(), List.of(place), keepers.hold(place.name()))
+        return place.has(Trait.LIFETIME_UNKNOWN) && isReadByCreation(place.name(), List.of(place), keepers.isHeld(place.name()))
                 ? Effect.LIVE
                 : keepers.isEarly(place) ? Effect.UNUSED : Effect.RESTART;
     }

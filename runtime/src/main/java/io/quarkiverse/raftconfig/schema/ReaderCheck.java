@@ -8,7 +8,7 @@ import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.smallrye.config.ConfigValue;
 
 /** A declared property that gets its value from a written name must have a valid one. */
-record ReaderCheck(String reader, AffectedNames causes, References.Inputs inputs, Schema schema, DeclaredValues values,
+record ReaderCheck(String reader, AffectedNames affected, References.Inputs inputs, Schema schema, DeclaredValues values,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override
@@ -26,7 +26,7 @@ record ReaderCheck(String reader, AffectedNames causes, References.Inputs inputs
         }
         List<String> problems = value.getValue() == null ? List.of() : values.problemsWhereDeclared(reader, value.getValue());
         String shown = PropertyName.printable(reader);
-        return problems.stream().map(it -> causes.violation(reader, (inputs.referenced().isEmpty()
+        return problems.stream().map(it -> affected.violation(reader, (inputs.referenced().isEmpty()
                 ? "changes the value of " + shown
                 : "changes what the expression of " + shown + " gives") + ", and that " + it)).toList();
     }

@@ -103,9 +103,9 @@ public final class Readers {
             record(all);
         }
         for (String name = seen.pollPending(); name != null; name = seen.pollPending()) {
-            References.Inputs its = add(name);
-            if (!its.all().isEmpty()) {
-                found.accept(name, its.all());
+            References.Inputs inputs = add(name);
+            if (!inputs.all().isEmpty()) {
+                found.accept(name, inputs.all());
             }
         }
     }

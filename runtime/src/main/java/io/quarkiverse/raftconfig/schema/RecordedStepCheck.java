@@ -8,7 +8,7 @@ import io.quarkiverse.raftconfig.state.HypotheticalState;
 import io.smallrye.config.SmallRyeConfig;
 
 /** A step of an extension's start must not fail. */
-record RecordedStepCheck(Readers.RecordedStep recorded, AffectedNames causes,
+record RecordedStepCheck(Readers.RecordedStep recorded, AffectedNames affected,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override
@@ -20,8 +20,8 @@ record RecordedStepCheck(Readers.RecordedStep recorded, AffectedNames causes,
     public List<Violation> problems(HypotheticalState state, boolean quick) {
         ExtensionStart.Step step = recorded.step();
         return config.showing(state, this::succeeds) ? List.of()
-                : causes.names().stream().filter(it -> causes.isWritten(it) && recorded.inputs().contains(it))
-                        .map(it -> causes.violation(it,
+                : affected.names().stream().filter(it -> affected.isWritten(it) && recorded.inputs().contains(it))
+                        .map(it -> affected.violation(it,
                                 "can't be used by " + step.owner() + ", which needs " + step.expected()))
                         .toList();
     }

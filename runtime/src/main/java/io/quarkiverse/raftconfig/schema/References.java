@@ -128,8 +128,8 @@ public final class References {
         if (!values.containsKey(name)) {
             // Ends the search if the name refers to itself.
             values.put(name, null);
-            for (String its : meantBy(name)) {
-                ConfigValue value = reader.apply(its);
+            for (String candidate : meantBy(name)) {
+                ConfigValue value = reader.apply(candidate);
                 values.put(name, value == null || value.getValue() == null ? null : expand(value.getValue()));
             }
         }

@@ -6,14 +6,14 @@ import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.name.PropertyName;
 import io.quarkiverse.raftconfig.state.HypotheticalState;
 
-/** Something that the application needs to start, and that a write concerns. */
+/** Checks one thing that the application needs to start, and that a write affects. */
 interface StartupCheck {
 
     /**
-     * What is wrong with it in {@code state}, without values; empty if nothing is. May block.
+     * The problems in {@code state}, without values; empty if there are none. May block.
      *
-     * @param quick whether to leave out the elements of lists and maps that the write does not concern. Then a problem may be
-     *        one that is not there
+     * @param quick whether to leave out the elements of lists and maps that the write does not affect. May report false
+     *        positives
      */
     List<Violation> problems(HypotheticalState state, boolean quick);
 

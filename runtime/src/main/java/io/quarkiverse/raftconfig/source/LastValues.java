@@ -74,8 +74,8 @@ final class LastValues implements ConfigSource {
         Property last = listed.get(name);
         boolean isListed = last != null;
         if (last == null) {
-            Removed its = removed.get(name);
-            last = its != null && its.isKept(System.nanoTime()) ? its.last : null;
+            Removed removal = removed.get(name);
+            last = removal != null && removal.isKept(System.nanoTime()) ? removal.last : null;
         }
         if (last == null || !areNeeded.getAsBoolean()) {
             return null;

@@ -29,11 +29,12 @@ record LogHandlers(Function<String, ConfigValue> config) {
     ConfigValue dropping(String category, Level level) {
         List<ConfigValue> levels = new ArrayList<>();
         for (String handler : handlers(category)) {
-            ConfigValue its = config.apply(handler + "level");
-            if (its.getValue() == null || !LogLevel.isValue(its.getValue()) || number(its) <= level.intValue()) {
+            ConfigValue handlerLevel = config.apply(handler + "level");
+            if (handlerLevel.getValue() == null || !LogLevel.isValue(handlerLevel.getValue())
+                    || number(handlerLevel) <= level.intValue()) {
                 return null;
             }
-            levels.add(its);
+            levels.add(handlerLevel);
         }
         return levels.stream().min(Comparator.comparingInt(LogHandlers::number)).orElse(null);
     }

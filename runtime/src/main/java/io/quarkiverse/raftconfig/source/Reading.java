@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.state.SeenState;
  */
 final class Reading {
     private final @Nullable Predicate<String> names;
-    /** Null for an imagined state: no other state is later than that. */
+    /** Null for a hypothetical state: no other state is later than that. */
     private final SeenState.@Nullable Version version;
     /** Null unless the application itself reads, while a bean is created. */
     private final @Nullable Inputs inputs;
@@ -43,7 +43,7 @@ final class Reading {
         this.inputs = inputs;
         this.state = state;
         this.names = names;
-        this.version = state instanceof SeenState its ? its.version() : null;
+        this.version = state instanceof SeenState seenState ? seenState.version() : null;
     }
 
     @Nullable

@@ -78,19 +78,19 @@ public final class SeenReads {
     }
 
     private void count(String name, @Nullable Seen known, @Nullable ConfigValue value) {
-        Seen its = known != null ? known : add(name);
-        if (its == null) {
+        Seen reads = known != null ? known : add(name);
+        if (reads == null) {
             return;
         }
-        its.lastHash = hash(value);
-        its.lastWasStored = value != null && RaftConfigSource.NAME.equals(value.getConfigSourceName());
+        reads.lastHash = hash(value);
+        reads.lastWasStored = value != null && RaftConfigSource.NAME.equals(value.getConfigSourceName());
         Runnable listener = onPending;
         // A bean that follows changes reads all its names again whenever one of them changes.
         boolean isCounted = !RaftConfigSource.isRecordingInputs();
         if (isCounted) {
             onRead.accept(name);
         }
-        int later = listener == null || !isCounted ? 0 : its.later.incrementAndGet();
+        int later = listener == null || !isCounted ? 0 : reads.later.incrementAndGet();
         if (known == null || later == SEVERAL || later == MANY) {
             news.add(name);
             if (listener != null) {
@@ -137,8 +137,8 @@ public final class SeenReads {
 
     /** Up to {@link #MANY}. */
     public int readsSinceStart(String name) {
-        Seen its = seen.get(name);
-        return its == null ? 0 : its.later.get();
+        Seen reads = seen.get(name);
+        return reads == null ? 0 : reads.later.get();
     }
 
     /** The names whose last read was after the start, and has returned a stored value. */
@@ -149,8 +149,8 @@ public final class SeenReads {
 
     /** Whether the last read of {@code name} has returned another value. Not known after {@link #MANY} reads. */
     public boolean lastReadDiffers(String name, ConfigValue value) {
-        Seen its = seen.get(name);
-        return its != null && its.lastHash != hash(value);
+        Seen reads = seen.get(name);
+        return reads != null && reads.lastHash != hash(value);
     }
 
     /** Whether the application has asked for more names than fit. Then it may have read any name. */

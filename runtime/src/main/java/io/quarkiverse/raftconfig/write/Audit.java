@@ -65,7 +65,7 @@ public final class Audit {
             done(by, what(write) + ", outcome unknown");
         } else if (failure instanceof Refused && attempt.rule == Rule.REQUIRED_TRIAL) {
             refused(by, what(write), "not tried first");
-        } else if (failure instanceof RejectedWrite its && its.reason() == RejectedWrite.Reason.NO_CONDITION) {
+        } else if (failure instanceof RejectedWrite rejected && rejected.reason() == RejectedWrite.Reason.NO_CONDITION) {
             refused(by, what(write), "precondition-required");
         } else if (isRejection(failure)) {
             refused(by, what(write), reason(failure));

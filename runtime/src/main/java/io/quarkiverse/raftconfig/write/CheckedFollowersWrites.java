@@ -56,14 +56,14 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
     public CompletionStage<Accepted> accepted(@Nullable String follower, byte[] sent, Purpose purpose, long timeoutMillis) {
         return CompletableFuture.completedFuture(sent).thenCompose(bytes -> {
             Command command = CommandCodec.decode(bytes);
-            StampedCommand inner = command instanceof InSession its ? its.write()
-                    : command instanceof StampedCommand its && its.idempotencyKey() != null ? its : null;
+            StampedCommand inner = command instanceof InSession inSession ? inSession.write()
+                    : command instanceof StampedCommand stamped && stamped.idempotencyKey() != null ? stamped : null;
             if (inner == null) {
                 throw refused("followers can only send single writes that can be repeated");
             }
             StampedCommand named = named(follower, inner);
-            Command accepted = command instanceof InSession its
-                    ? new InSession(its.session(), its.serial(), its.begunAfter(), named)
+            Command accepted = command instanceof InSession inSession
+                    ? new InSession(inSession.session(), inSession.serial(), inSession.begunAfter(), named)
                     : named;
             Write write = permitted(named, Duration.ofMillis(timeoutMillis))
                     .with(Write.Option.DRY_RUN, purpose == Purpose.DRY_RUN);
@@ -128,7 +128,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
 
     private void require(Change change) {
         require(change.name());
-        if (change.value() != null && writer.get().allowed().names().isSecret(change.name())) {
+        if (change.value() != null && writer.get().validator().names().isSecret(change.name())) {
             throw refused(PropertyName.printable(InternalNames.propertyOf(change.name()))
                     + " is secret, and followers can't write secrets. Write it through a member");
         }
@@ -138,7 +138,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
         // A plan counts as the property that it changes.
         String name = Plans.nameOf(stored);
         String shown = PropertyName.printable(InternalNames.propertyOf(stored));
-        NameRules names = writer.get().allowed().names();
+        NameRules names = writer.get().validator().names();
         if (!names.isCovered(name, it -> prefixes.stream().anyMatch(prefix -> Name.isBelow(prefix, it)))) {
             throw refused("followers may not write " + shown + ". Allowed prefixes: "
                     + (prefixes.isEmpty() ? "none" : String.join(", ", prefixes))

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.state.RestorePart;
 import io.quarkiverse.raftconfig.state.StoreCapacity;
 
 /** Sends a backup that has passed its rules to an empty cluster, in parts. It is restored completely or not at all. */
-record Restores(NodeCalls calls, WriteValidator rules) {
+record Restores(NodeCalls calls, WriteValidator validator) {
     /**
      * @param state the current one
      * @return only the last part can fail with {@link OutcomeUnknown}: nothing is restored before it
@@ -41,7 +41,7 @@ record Restores(NodeCalls calls, WriteValidator rules) {
                 ? backup.state().formerClusters().with(backup.clusterId())
                 : FormerClusters.NONE;
         List<RestorePart> parts = backup.with(replaced).parts(UUID.randomUUID().toString());
-        String full = new StoreCapacity(rules.limits().store()).refusal(parts.get(0), state);
+        String full = new StoreCapacity(validator.limits().store()).refusal(parts.get(0), state);
         if (full != null) {
             throw new LimitExceeded(LimitExceeded.Kind.STORE_FULL, full);
         }
@@ -71,7 +71,7 @@ record Restores(NodeCalls calls, WriteValidator rules) {
                     : new NoLeader(cause.getMessage() + "; nothing was restored, because not all parts were sent");
         }).thenComposeAsync(outcome -> {
             if (outcome instanceof Outcome.Restored) {
-                rules.encryption().broughtBack("the restored backup", calls.node().state());
+                validator.encryption().broughtBack("the restored backup", calls.node().state());
                 return CompletableFuture.completedFuture(Written.of(outcome));
             } else if (outcome instanceof Outcome.NotRestored not) {
                 throw new ConflictException(text(not.reason()));

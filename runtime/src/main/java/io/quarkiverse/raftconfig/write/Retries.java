@@ -121,7 +121,7 @@ record Retries(long keysAgeMillis) {
             // A write that has changed nothing has made no revision.
             LongStream.of(revision - 1, revision).filter(it -> it >= 0 && basis.visible().reaches(it))
                     .forEach(it -> forms.add(Encoding.ifUnchanged(asked, basis.asOf(it))));
-            forms.removeIf(it -> !write.schedule().isNow() && it.changes().stream().anyMatch(its -> its.value() != null));
+            forms.removeIf(it -> !write.schedule().isNow() && it.changes().stream().anyMatch(change -> change.value() != null));
         } else if (asked.changes().stream().allMatch(it -> it.value() == null)) {
             // To remove absent properties needs no plan.
             forms.add(ClearState.EMPTY.planned(asked, write.schedule().at(), write.schedule().until(), false));

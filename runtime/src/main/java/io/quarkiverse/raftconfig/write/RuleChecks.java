@@ -25,21 +25,21 @@ final class RuleChecks {
     /** A stored plan has four digits for the year. */
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
-    private final WriteValidator allowed;
+    private final WriteValidator validator;
     private final RequiredTrials trials;
     private final RequiredApprovals approvals;
     private final StartAfterWrite nextStart;
 
-    RuleChecks(WriteValidator allowed) {
-        this.allowed = allowed;
-        this.trials = new RequiredTrials(allowed);
-        this.approvals = new RequiredApprovals(allowed.names());
-        this.nextStart = new StartAfterWrite(allowed.values());
+    RuleChecks(WriteValidator validator) {
+        this.validator = validator;
+        this.trials = new RequiredTrials(validator);
+        this.approvals = new RequiredApprovals(validator.names());
+        this.nextStart = new StartAfterWrite(validator.values());
     }
 
     /** Throws if {@code write} violates {@code rule}. Returns the write, to which the rule may have added something. */
     Write apply(Rule rule, Write write, Basis basis, Verdicts verdicts) {
-        UsageRules usage = new UsageRules(allowed, write, basis, verdicts);
+        UsageRules usage = new UsageRules(validator, write, basis, verdicts);
         return switch (rule) {
             case TIMES -> passing(write, () -> checkTimes(write, basis));
             case IF_MATCH -> guarded(write);
@@ -47,10 +47,10 @@ final class RuleChecks {
             case APPROVAL -> approvals.checked(write);
             case RESERVED_NAMES -> passing(write, () -> refuseReservedNames(write));
             case PROPOSABLE -> passing(write, () -> RequiredApprovals.checkProposable(write));
-            case SIZE -> passing(write, () -> allowed.checkSizes(write));
-            case NAMES -> passing(write, () -> allowed.checkNames(write));
-            case TYPES -> passing(write, () -> allowed.checkTypes(write));
-            case NEW_VALUES -> passing(write, () -> allowed.checkNewValues(write));
+            case SIZE -> passing(write, () -> validator.checkSizes(write));
+            case NAMES -> passing(write, () -> validator.checkNames(write));
+            case TYPES -> passing(write, () -> validator.checkTypes(write));
+            case NEW_VALUES -> passing(write, () -> validator.checkNewValues(write));
             case RIGHTS -> passing(write,
                     () -> write.rights().requireWrite(write.concerned().map(Change::name).distinct().toList()));
             case CONDITIONS -> passing(write, () -> checkConditions(write, basis));
@@ -137,10 +137,11 @@ final class RuleChecks {
                     + "the ETag of GET /properties as If-Match, or If-Match: *");
         }
         // A compare shows that the client knows the secret, but only if the compare holds.
-        Transaction its = write.transaction();
-        Set<String> compared = its.compares().stream().map(Compare::name).collect(Collectors.toSet());
-        return write.with(its.with(its.changes().stream().map(it -> compared.contains(it.name()) ? it : guarded(it)).toList(),
-                its.otherwise().stream().map(this::guarded).toList()));
+        Transaction transaction = write.transaction();
+        Set<String> compared = transaction.compares().stream().map(Compare::name).collect(Collectors.toSet());
+        return write.with(transaction.with(
+                transaction.changes().stream().map(it -> compared.contains(it.name()) ? it : guarded(it)).toList(),
+                transaction.otherwise().stream().map(this::guarded).toList()));
     }
 
     private Change guarded(Change change) {
@@ -148,7 +149,7 @@ final class RuleChecks {
     }
 
     private boolean putsSecret(Change change) {
-        return change.value() != null && allowed.names().isSecret(change.name());
+        return change.value() != null && validator.names().isSecret(change.name());
     }
 
     /** Whether {@link Rule#IF_MATCH} has added the expectation of {@code change}. */

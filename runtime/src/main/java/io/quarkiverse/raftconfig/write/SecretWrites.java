@@ -57,8 +57,7 @@ final class SecretWrites {
 
     /**
      * The names whose values are secret in {@code write}. A value that comes from the store stays encrypted, even if its name
-     * is
-     * no longer that of a secret.
+     * is no longer that of a secret.
      */
     Predicate<String> namesIn(Write write, Basis basis) {
         Stream<Property> taken = Stream.empty();
@@ -116,7 +115,8 @@ final class SecretWrites {
     StampedCommand withPlaceholders(StampedCommand command) {
         UnaryOperator<List<Change>> hidden = changes -> changes.stream()
                 .map(it -> isSecret(it) ? new Change(it.name(), PLACEHOLDER, it.expectation()) : it).toList();
-        return command instanceof Transaction its ? its.with(hidden.apply(its.changes()), hidden.apply(its.otherwise()))
+        return command instanceof Transaction transaction
+                ? transaction.with(hidden.apply(transaction.changes()), hidden.apply(transaction.otherwise()))
                 : command;
     }
 

@@ -113,18 +113,18 @@ public final class TrialBeforeWrite {
         long proposal = attempt.write.target() instanceof Target.OpenProposal open ? open.revision() : 0;
         Frame.About about = new Frame.About(names, transaction.by(), node.status().identity().nodeId().value(),
                 duration.toMillis(), proposal, "");
-        ConductedTrial its = begin(node,
+        ConductedTrial trial = begin(node,
                 new ConductedTrial.Values(about, revision, encoded(transaction), leftOut, acceptsUnjudged,
                         () -> TrialOverlay.isOvertaken(names, revision, node.state().visible()), progress));
-        return its.verdict().thenComposeAsync(verdict -> {
+        return trial.verdict().thenComposeAsync(verdict -> {
             if (!verdict.isAgreed()) {
                 hasFailed = true;
                 throw failure(verdict, names, node.state());
             }
-            attempt.judged(attempt.verdicts.alsoUnchecked(its.untried()));
+            attempt.judged(attempt.verdicts.alsoUnchecked(trial.untried()));
             return write.get();
         }, attempt.others).toCompletableFuture()
-                .whenComplete((written, failure) -> its.end(written == null ? 0 : written.applied().revision()));
+                .whenComplete((written, failure) -> trial.end(written == null ? 0 : written.applied().revision()));
     }
 
     private synchronized ConductedTrial begin(Node node, ConductedTrial.Values values) {
@@ -133,12 +133,12 @@ public final class TrialBeforeWrite {
             throw new Refused(List.of(new Violation("trial",
                     "is only possible on a member, and this node follows the members. Send the write to one of them")));
         }
-        ConductedTrial its = cluster.conduct(values);
-        conducted = its;
+        ConductedTrial trial = cluster.conduct(values);
+        conducted = trial;
         if (isTakenBack) {
-            its.takeBack();
+            trial.takeBack();
         }
-        return its;
+        return trial;
     }
 
     private static Bytes encoded(Transaction transaction) {

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.usage.Finding;
 
 /** The rules that depend on how applications use a name: the one on this node, and the others by their verdicts. May block. */
-record UsageRules(WriteValidator allowed, Write write, Basis basis, Verdicts verdicts) {
+record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts verdicts) {
     /** {@link Rule#KNOWN_NAMES}. */
     void checkKnown() {
         // A follower checks its own names itself, and a new build may write them before it is announced.
@@ -31,7 +31,7 @@ record UsageRules(WriteValidator allowed, Write write, Basis basis, Verdicts ver
     /** Null unless all builds agree: during a rolling update, only the new one knows a new name. */
     private @Nullable String whyUnknown(String name) {
         List<Build> builds = verdicts.withProfileOf(name);
-        if (builds.isEmpty() || !allowed.values().isOfAnotherApplication(name)) {
+        if (builds.isEmpty() || !validator.values().isOfAnotherApplication(name)) {
             return null;
         }
         SortedMap<Build, Finding> findings = verdicts.findings(name);
@@ -53,13 +53,13 @@ record UsageRules(WriteValidator allowed, Write write, Basis basis, Verdicts ver
         SortedMap<Build, Finding> findings = verdicts.findings(name);
         if (findings.values().stream().anyMatch(finding -> finding.whyUnused() == null)) {
             return null;
-        } else if (allowed.values().isOfAnotherApplication(name)) {
+        } else if (validator.values().isOfAnotherApplication(name)) {
             return findings.isEmpty() || !findings.keySet().containsAll(verdicts.withProfileOf(name))
                     ? "can't be checked: the application " + Name.of(name).profile() + " does not run, or has not said which "
                             + "names it uses. Import through a member while it runs, or without unused=reject"
                     : rejectedBy(findings.firstKey(), Objects.requireNonNull(findings.values().iterator().next().whyUnused()));
         }
-        String here = allowed.values().whyUnused(name);
+        String here = validator.values().whyUnused(name);
         if (here == null) {
             return null;
         }
@@ -83,7 +83,7 @@ record UsageRules(WriteValidator allowed, Write write, Basis basis, Verdicts ver
 
     /** An import from an {@link ImportSource} writes some values again, only to mark them. */
     private Stream<Change> withoutSameValues() {
-        return write.transaction().changes().stream().filter(it -> allowed.names().isSecret(it.name())
+        return write.transaction().changes().stream().filter(it -> validator.names().isSecret(it.name())
                 || basis.visible().get(it.name()).filter(stored -> stored.value().equals(it.value())).isEmpty());
     }
 
@@ -112,12 +112,12 @@ record UsageRules(WriteValidator allowed, Write write, Basis basis, Verdicts ver
 
     /** Whether no application could try the value. A verdict can't lift a trial that the settings require. */
     private boolean needsRestart(String name) {
-        ApplicationChecks here = allowed.values();
+        ApplicationChecks localChecks = validator.values();
         List<Finding> users = verdicts.findings(name).values().stream().filter(it -> it.usage().isUsed()).toList();
         if (!users.stream().allMatch(Finding::needsRestart)) {
             return false;
         }
-        return here.needsRestart(name) || (!users.isEmpty() && verdicts.areComplete() && !allowed.needsTrial(name)
-                && (here.isOfAnotherApplication(name) || here.whyUnused(name) != null));
+        return localChecks.needsRestart(name) || (!users.isEmpty() && verdicts.areComplete() && !validator.needsTrial(name)
+                && (localChecks.isOfAnotherApplication(name) || localChecks.whyUnused(name) != null));
     }
 }

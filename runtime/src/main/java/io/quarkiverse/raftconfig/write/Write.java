@@ -84,25 +84,25 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         return of(origin, kind, encoded, timeout).changing(encoded.changes());
     }
 
-    /** @param its from which the changes follow; the transaction has none */
-    public Write about(Target its) {
-        return new Write(origin, kind, transaction, its, internal, schedule, trial, rights, guards, options, timeout);
+    /** @param newTarget from which the changes follow; the transaction has none */
+    public Write about(Target newTarget) {
+        return new Write(origin, kind, transaction, newTarget, internal, schedule, trial, rights, guards, options, timeout);
     }
 
-    public Write scheduled(Schedule its) {
-        return new Write(origin, kind, transaction, target, internal, its, trial, rights, guards, options, timeout);
+    public Write scheduled(Schedule newSchedule) {
+        return new Write(origin, kind, transaction, target, internal, newSchedule, trial, rights, guards, options, timeout);
     }
 
-    public Write tried(@Nullable TrialBeforeWrite its) {
-        return new Write(origin, kind, transaction, target, internal, schedule, its, rights, guards, options, timeout);
+    public Write tried(@Nullable TrialBeforeWrite newTrial) {
+        return new Write(origin, kind, transaction, target, internal, schedule, newTrial, rights, guards, options, timeout);
     }
 
-    public Write limitedTo(WriteRights its) {
-        return new Write(origin, kind, transaction, target, internal, schedule, trial, its, guards, options, timeout);
+    public Write limitedTo(WriteRights newRights) {
+        return new Write(origin, kind, transaction, target, internal, schedule, trial, newRights, guards, options, timeout);
     }
 
-    public Write guardedBy(Guards its) {
-        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, its, options, timeout);
+    public Write guardedBy(Guards newGuards) {
+        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, newGuards, options, timeout);
     }
 
     public Write with(Option option) {
@@ -119,12 +119,12 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, guards, more, timeout);
     }
 
-    Write with(Transaction its) {
-        return new Write(origin, kind, its, target, internal, schedule, trial, rights, guards, options, timeout);
+    Write with(Transaction newTransaction) {
+        return new Write(origin, kind, newTransaction, target, internal, schedule, trial, rights, guards, options, timeout);
     }
 
-    Write as(Kind its) {
-        return new Write(origin, its, transaction, target, internal, schedule, trial, rights, guards, options, timeout);
+    Write as(Kind newKind) {
+        return new Write(origin, newKind, transaction, target, internal, schedule, trial, rights, guards, options, timeout);
     }
 
     /** @param all may have internal names */

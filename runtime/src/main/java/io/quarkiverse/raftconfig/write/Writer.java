@@ -37,7 +37,7 @@ import io.smallrye.mutiny.Uni;
  *
  * <pre>
  * step                     in                                  left out
- * 1  check                 RuleChecks, as the Policy lists them
+ * 1  check                 RuleChecks, as listed by the Policy
  * 2  read                  a linearizable read                 if no rule needs the current state
  * 3  a retry?              Retries                             without an idempotency key
  * 4  check with the state  RuleChecks
@@ -53,22 +53,22 @@ import io.smallrye.mutiny.Uni;
 public final class Writer {
     private final NodeCalls calls;
     private final Node node;
-    private final WriteValidator allowed;
+    private final WriteValidator validator;
     private final Retries retries;
-    private final RuleChecks rules;
+    private final RuleChecks ruleChecks;
     private final Encoding encoding;
     private final SecretWrites secrets;
     /** Those in progress on this node. */
     private final Set<TrialBeforeWrite> trials = ConcurrentHashMap.newKeySet();
 
-    public Writer(NodeCalls calls, WriteValidator allowed) {
+    public Writer(NodeCalls calls, WriteValidator validator) {
         this.calls = calls;
         this.node = calls.node();
-        this.allowed = allowed;
-        this.retries = new Retries(allowed.limits().keysAgeMillis());
-        this.rules = new RuleChecks(allowed);
-        this.encoding = new Encoding(node, allowed.encryption());
-        this.secrets = new SecretWrites(calls, allowed.encryption());
+        this.validator = validator;
+        this.retries = new Retries(validator.limits().keysAgeMillis());
+        this.ruleChecks = new RuleChecks(validator);
+        this.encoding = new Encoding(node, validator.encryption());
+        this.secrets = new SecretWrites(calls, validator.encryption());
     }
 
     /** As the other method, and completes on {@link CallingThread#answers} of the subscriber. */
@@ -89,7 +89,7 @@ public final class Writer {
             Uni<Written> result = Audit
                     .of(attempt, Uni.createFrom().completionStage(() -> steps(attempt)).emitOn(answers.get()))
                     .map(written -> written.with(attempt.verdicts, attempt.startProblems))
-                    .onFailure().transform(failure -> rules.explained(failure, attempt.write));
+                    .onFailure().transform(failure -> ruleChecks.explained(failure, attempt.write));
             TrialBeforeWrite trial = write.trial();
             return trial == null ? result : result.onCancellation().invoke(trial::takeBack);
         });
@@ -150,7 +150,7 @@ public final class Writer {
         }
         Write write = attempt.write;
         // A follower itself makes the read for its dry run.
-        boolean needsRead = write.target() != null || rules.needCurrentState(write)
+        boolean needsRead = write.target() != null || ruleChecks.needCurrentState(write)
                 || (write.isOnlyChecked() && write.origin() != Write.Origin.FOLLOWER) || isBranchUnclear(write, local);
         attempt.dependsOnState = needsRead;
         boolean isKnownRetry = retries.mayBeOne(write, local);
@@ -201,7 +201,7 @@ public final class Writer {
         CompletableFuture<Verdicts> ofOthers = calls.askingOthers(
                 () -> Inquiries.of(Inquiry.Topic.NEXT_START, write, basis, secrets.namesIn(write, basis)), false, true,
                 deadline);
-        List<Violation> own = new StartAfterWrite(allowed.values()).problems(write, basis);
+        List<Violation> own = new StartAfterWrite(validator.values()).problems(write, basis);
         return ofOthers.handle((verdicts, failure) -> failure != null && failure.getCause() instanceof Refused refused
                 ? Stream.concat(own.stream(), refused.violations().stream()).toList()
                 : own);
@@ -224,7 +224,7 @@ public final class Writer {
         for (Rule rule : Policy.of(attempt.write.kind(), attempt.write.origin())) {
             if (rule.stage() == stage && (rule != Rule.NEXT_START || attempt.dependsOnState)) {
                 attempt.rule = rule;
-                attempt.write = rules.apply(rule, attempt.write, basis, attempt.verdicts);
+                attempt.write = ruleChecks.apply(rule, attempt.write, basis, attempt.verdicts);
             }
         }
         attempt.rule = null;
@@ -235,7 +235,7 @@ public final class Writer {
         Write write = attempt.write;
         TrialBeforeWrite trial = write.trial();
         if (write.target() instanceof Target.WholeBackup whole) {
-            return new Restores(calls, allowed).restore(whole.backup(), attempt, basis.stored());
+            return new Restores(calls, validator).restore(whole.backup(), attempt, basis.stored());
         } else if (sendsNothing(write)) {
             return CompletableFuture.completedFuture(Written.of(basis.preview(write.transaction())));
         } else if (write.is(Write.Option.DRY_RUN)) {
@@ -243,7 +243,7 @@ public final class Writer {
         } else if (write.is(Write.Option.PROPOSED)) {
             return preview(attempt, basis).thenCompose(outcome -> storeProposal(attempt, (Outcome.Applied) outcome, basis));
         }
-        List<Change> tried = trial == null ? List.of() : new UsageRules(allowed, write, basis, attempt.verdicts).tried();
+        List<Change> tried = trial == null ? List.of() : new UsageRules(validator, write, basis, attempt.verdicts).tried();
         if (trial == null || tried.isEmpty()) {
             return send(attempt, encoding.ofChanges(write, basis), basis, attempt.deadline);
         }
@@ -267,12 +267,12 @@ public final class Writer {
         CompletableFuture<Basis> accepted = node.cluster() != null ? CompletableFuture.completedFuture(basis)
                 : calls.readingForDryRun(secrets.withPlaceholders(command), attempt.deadline, attempt::judged)
                         .thenApplyAsync(later -> basis, attempt.others);
-        return accepted.thenApply(its -> {
-            String full = new StoreCapacity(allowed.limits().store()).refusal(command, its.stored());
+        return accepted.thenApply(checked -> {
+            String full = new StoreCapacity(validator.limits().store()).refusal(command, checked.stored());
             if (full != null) {
                 throw new LimitExceeded(LimitExceeded.Kind.STORE_FULL, full);
             }
-            Outcome outcome = its.preview(command);
+            Outcome outcome = checked.preview(command);
             Rejections.throwIfRejected(outcome, command);
             return outcome;
         });
@@ -299,7 +299,7 @@ public final class Writer {
                 ? secrets.encrypted(encoding.withBegunDurations(transaction), secrets.namesIn(attempt.write, basis), deadline)
                 : CompletableFuture.completedFuture(command);
         CompletableFuture<Outcome> applied = encrypted
-                .thenCompose(its -> calls.proposingOnce(its, deadline, attempt::judged));
+                .thenCompose(encoded -> calls.proposingOnce(encoded, deadline, attempt::judged));
         // The outcome arrives on the loop, which only has time for that of a plain write.
         boolean isPlain = attempt.write.kind() == Write.Kind.CHANGE && attempt.write.schedule().isNow();
         return applied.thenCompose(outcome -> isPlain && outcome instanceof Outcome.Applied
@@ -324,7 +324,7 @@ public final class Writer {
         }
         attempt.outcome = outcome;
         if (write.kind() == Write.Kind.ROLLBACK && !write.is(Write.Option.PROPOSED)) {
-            allowed.encryption().broughtBack("a rollback", node.state());
+            validator.encryption().broughtBack("a rollback", node.state());
         }
         return CompletableFuture.completedFuture(Results.of(write, outcome, basis, node.state().visible()));
     }
@@ -341,7 +341,7 @@ public final class Writer {
     }
 
     private Basis basis(PublishedState state) {
-        return new Basis(state, allowed.encryption(), node.clocks());
+        return new Basis(state, validator.encryption(), node.clocks());
     }
 
     /** As {@link Retries#hasMadeNextRevision}, by the state of this node. */
@@ -351,7 +351,7 @@ public final class Writer {
 
     /** What {@link Rule#NEXT_START} would find in {@code changes}, by the state of this node. May block. */
     public List<Violation> problemsOfNextStart(List<Change> changes) {
-        return new StartAfterWrite(allowed.values()).problems(changes, false, allowed.encryption().clear(node.state()));
+        return new StartAfterWrite(validator.values()).problems(changes, false, validator.encryption().clear(node.state()));
     }
 
     /** What {@link Rule#OTHER_APPLICATIONS} and {@link Rule#KNOWN_NAMES} would find, by the state of this node. */
@@ -359,7 +359,7 @@ public final class Writer {
         Basis basis = basis(node.state());
         return Uni.createFrom()
                 .completionStage(() -> ask(write.with(Write.Option.DRY_RUN), basis, calls.deadline(write.timeout())))
-                .invoke(verdicts -> new UsageRules(allowed, write, basis, verdicts).checkKnown())
+                .invoke(verdicts -> new UsageRules(validator, write, basis, verdicts).checkKnown())
                 .replaceWith(List.<Violation> of())
                 .onFailure(Refused.class).recoverWithItem(Refused::violations);
     }
@@ -369,7 +369,7 @@ public final class Writer {
         trials.forEach(TrialBeforeWrite::takeBack);
     }
 
-    WriteValidator allowed() {
-        return allowed;
+    WriteValidator validator() {
+        return validator;
     }
 }

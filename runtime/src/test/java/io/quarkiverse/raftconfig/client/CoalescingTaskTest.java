@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 
-/** Who tells the application's observers must not fall silent. */
+/** The task that notifies the application's observers must keep running. */
 class CoalescingTaskTest {
     @Test
     void oneThatHasFailedIsRunAgainWhenItIsAskedFor() {

@@ -105,11 +105,11 @@ class ConfigStoreTest {
     void whatTheApplicationDeclaresIsNotAskedOnTheThreadOfTheNode() throws InterruptedException {
         // given a store whose rules note who asks them, and a value to come back
         List<String> askedOn = new CopyOnWriteArrayList<>();
-        ApplicationChecks rules = (name, value) -> {
+        ApplicationChecks checks = (name, value) -> {
             askedOn.add(Thread.currentThread().getName());
             return List.of();
         };
-        var judged = new ConfigClient(replica, TestRules.of(LIMITS, NameRules.DEFAULTS, rules), thread, 10);
+        var judged = new ConfigClient(replica, TestRules.of(LIMITS, NameRules.DEFAULTS, checks), thread, 10);
         store.put("a", "1");
         store.put("a", "2");
 

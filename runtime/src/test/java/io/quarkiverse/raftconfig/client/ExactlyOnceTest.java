@@ -201,14 +201,14 @@ class ExactlyOnceTest {
         }
     }
 
-    private static NodeSettings withShortLogs(NodeSettings its) {
+    private static NodeSettings withShortLogs(NodeSettings settings) {
         RaftSettings raft = new RaftSettings(1000, 100, 1000, 4, 10_000, 64 << 20, 0, 1 << 20);
-        return TestSettings.of(raft, its.members(), 10, its.snapshotBytes(), its.inFlightMax(), its.idempotencyKeysMax(),
-                its.idempotencyAgeMillis());
+        return TestSettings.of(raft, settings.members(), 10, settings.snapshotBytes(), settings.inFlightMax(),
+                settings.idempotencyKeysMax(), settings.idempotencyAgeMillis());
     }
 
     private static ReactiveConfigStore store(VirtualCluster cluster, NodeId node) {
-        WriteValidator rules = TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS);
-        return new UniConfigStore(new ConfigClient(cluster.node(node), rules, THREAD, 0));
+        WriteValidator validator = TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS);
+        return new UniConfigStore(new ConfigClient(cluster.node(node), validator, THREAD, 0));
     }
 }

@@ -110,13 +110,13 @@ class FeaturesTogetherTest {
         // then it ends on time, here and in a cluster that is restored from a backup
         Leader restored = new Leader(new InMemoryNode(), KEY);
         new TestWrites.Restoring(restored.client).restore(backup, false, TIMEOUT).await().indefinitely();
-        for (Leader its : List.of(leader, restored)) {
-            its.pass(Duration.ofSeconds(30));
-            assertThat(its.store.get(PASSWORD)).map(Property::value).contains("temporary");
-            assertThat(its.store.planned("")).extracting(PlannedChange::value).containsExactly("lasting");
-            its.pass(Duration.ofSeconds(35));
-            assertThat(its.store.get(PASSWORD)).map(Property::value).contains("lasting");
-            assertThat(its.node.state().properties()).containsOnlyKeys(PASSWORD);
+        for (Leader node : List.of(leader, restored)) {
+            node.pass(Duration.ofSeconds(30));
+            assertThat(node.store.get(PASSWORD)).map(Property::value).contains("temporary");
+            assertThat(node.store.planned("")).extracting(PlannedChange::value).containsExactly("lasting");
+            node.pass(Duration.ofSeconds(35));
+            assertThat(node.store.get(PASSWORD)).map(Property::value).contains("lasting");
+            assertThat(node.node.state().properties()).containsOnlyKeys(PASSWORD);
         }
     }
 

@@ -161,8 +161,9 @@ public final class InMemoryNode extends UnusedNode {
         }
         return answer(() -> {
             var stamp = new Transaction.Stamp(leaderMillis, keysMax, 600_000, history).showing(leaderMillis).namingCallers();
-            Command stamped = command instanceof StampedCommand its
-                    ? its.stamped(its.stamp().history().revisions() == 0 ? stamp.keeping(HistoryLimits.NOTHING) : stamp)
+            Command stamped = command instanceof StampedCommand unstamped
+                    ? unstamped.stamped(
+                            unstamped.stamp().history().revisions() == 0 ? stamp.keeping(HistoryLimits.NOTHING) : stamp)
                     : command;
             Outcome outcome = state.apply(++index, CommandCodec.encode(stamped));
             tellOf(state::publish);

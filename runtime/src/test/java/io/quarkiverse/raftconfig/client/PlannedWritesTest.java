@@ -50,7 +50,7 @@ class PlannedWritesTest {
     private final List<Duration> delays = new ArrayList<>();
     private final List<Runnable> tasks = new ArrayList<>();
     private final DuePlans due = new DuePlans(replica::state, () -> leads, () -> makesPlans.writer(),
-            client.rules().encryption(),
+            client.validator().encryption(),
             () -> new Clocks(now, now.toEpochMilli()), () -> 0, (delay, task) -> {
                 delays.add(delay);
                 tasks.add(task);

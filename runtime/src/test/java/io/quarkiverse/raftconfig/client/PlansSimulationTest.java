@@ -157,7 +157,7 @@ class PlansSimulationTest {
             var client = new ConfigClient(node, TestRules.of(LIMITS, NameRules.DEFAULTS), AnyThread.alone(), 10);
             clients.put(id, client);
             DuePlans plans = new DuePlans(node::state, () -> node.status().role() == Role.LEADER, client::writer,
-                    client.rules().encryption(),
+                    client.validator().encryption(),
                     () -> new Clocks(Instant.ofEpochMilli(loop.wallClockMillis()), node.logMillis()), node::stops,
                     (delay, task) -> loop.schedule(delay.toMillis(), task));
             node.addListener(new NodeListener() {
@@ -262,18 +262,18 @@ class PlansSimulationTest {
         }
 
         /** A revision that the first node shows now. */
-        private void made(Revision its, SimLoop loop) {
-            if (its.revision() <= revision) {
+        private void made(Revision shown, SimLoop loop) {
+            if (shown.revision() <= revision) {
                 return;
             }
-            revision = its.revision();
-            for (PropertyChange change : its.changes()) {
+            revision = shown.revision();
+            for (PropertyChange change : shown.changes()) {
                 if (!InternalNames.contain(change.name())) {
                     changed(change, loop);
                 }
             }
-            for (PropertyChange change : its.changes()) {
-                if (change.after() == null && change.before() != null && !isPlanned(its, change.before().value())) {
+            for (PropertyChange change : shown.changes()) {
+                if (change.after() == null && change.before() != null && !isPlanned(shown, change.before().value())) {
                     leftOut(Plans.of(change.before()), loop);
                 }
                 PlannedChange planned = change.after() == null ? null : Plans.of(change.after());
@@ -286,8 +286,9 @@ class PlansSimulationTest {
         }
 
         /** Whether the revision only changes the time of a plan. */
-        private static boolean isPlanned(Revision its, String value) {
-            return its.changes().stream().map(PropertyChange::after).anyMatch(it -> it != null && it.value().equals(value));
+        private static boolean isPlanned(Revision revision, String value) {
+            return revision.changes().stream().map(PropertyChange::after)
+                    .anyMatch(it -> it != null && it.value().equals(value));
         }
 
         /** A change whose end was over when it was to begin is not made. */

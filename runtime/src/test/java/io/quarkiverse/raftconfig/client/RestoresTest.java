@@ -76,9 +76,9 @@ class RestoresTest {
 
     @Test
     void noValueIsRestoredThatTheApplicationCouldNotUse() {
-        ApplicationChecks rules = (name, value) -> name.equals("b") ? List.of("must be a number: acme.Shop#b declares int")
+        ApplicationChecks checks = (name, value) -> name.equals("b") ? List.of("must be a number: acme.Shop#b declares int")
                 : List.of();
-        WriteValidator strict = TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS, rules);
+        WriteValidator strict = TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS, checks);
         TestWrites.Restoring restores = new TestWrites.Restoring(new ConfigClient(replica, strict, thread, 0));
         assertThatThrownBy(() -> restores.restore(backup("a", "b"), false, TIMEOUT).await().indefinitely())
                 .isInstanceOf(Refused.class).hasMessageContaining("acme.Shop#b");

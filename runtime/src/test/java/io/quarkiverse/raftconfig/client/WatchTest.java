@@ -161,7 +161,7 @@ class WatchTest {
     void aSnapshotOfTheLeaderIsNoGap() {
         // given a leader that is ahead of this node by what its history still has
         InMemoryNode leader = new InMemoryNode();
-        ConfigStore leading = new BlockingConfigStore(new ConfigClient(leader, client.rules(), thread, 0), thread);
+        ConfigStore leading = new BlockingConfigStore(new ConfigClient(leader, client.validator(), thread, 0), thread);
         for (ConfigStore each : List.of(store, leading)) {
             each.put("a", "1");
         }
@@ -186,7 +186,7 @@ class WatchTest {
     void aNodeThatIsBehindItsReaderWaitsUntilItIsNot() {
         // given a reader that has seen revision 2 on another node
         InMemoryNode leader = new InMemoryNode();
-        ConfigStore leading = new BlockingConfigStore(new ConfigClient(leader, client.rules(), thread, 0), thread);
+        ConfigStore leading = new BlockingConfigStore(new ConfigClient(leader, client.validator(), thread, 0), thread);
         for (int i = 1; i <= 3; i++) {
             leading.put("a", "" + i);
         }
@@ -216,18 +216,18 @@ class WatchTest {
     @Test
     void aReaderFromAnotherClusterBeginsAnewAlthoughThisOneHasItsRevision() {
         // given a reader at revision 1, and a cluster that has replaced the reader's, and has made more revisions
-        String itsCluster = reactive.clusterId();
-        assertThat(store.clusterId()).isEqualTo(itsCluster);
+        String clusterId = reactive.clusterId();
+        assertThat(store.clusterId()).isEqualTo(clusterId);
         replica.clusterId = new ClusterId(0, 9);
         store.put("a", "1");
         store.put("a", "2");
 
         // then that reader misses nothing, and one of this cluster continues
-        assertThat(Reader.of(reactive.watch("", 1, itsCluster, ReadOptions.LOCAL), Long.MAX_VALUE).seen)
+        assertThat(Reader.of(reactive.watch("", 1, clusterId, ReadOptions.LOCAL), Long.MAX_VALUE).seen)
                 .containsExactly("reset 1", "end");
         assertThat(Reader.of(reactive.watch("", 1, reactive.clusterId(), ReadOptions.LOCAL), Long.MAX_VALUE).seen)
                 .containsExactly("2: UPDATE a 1>2");
-        try (ConfigWatch watch = store.watch("", 1, itsCluster, ReadOptions.LINEARIZABLE)) {
+        try (ConfigWatch watch = store.watch("", 1, clusterId, ReadOptions.LINEARIZABLE)) {
             assertThat(watch.next(SOON).map(Reader::text)).contains("reset 1");
         }
     }
@@ -246,7 +246,7 @@ class WatchTest {
 
     @Test
     void aNodeHasOnlySoManyWatches() {
-        // given as many as may be, of all kinds
+        // given the maximum number of watches, of all kinds
         Reader first = Reader.of(reactive.watch(""), 1);
         ConfigWatch second = store.watch("");
         Watch third = client.open(WatchStart.after(0, "", ReadOptions.LOCAL));

@@ -67,9 +67,9 @@ public final class History {
         }
 
         /** Called after the response arrived, at most once; never without a response. */
-        public void returned(Response itsResponse, long now) {
+        public void returned(Response response, long now) {
             synchronized (History.this) {
-                response = itsResponse;
+                this.response = response;
                 returnedAt = now;
             }
         }

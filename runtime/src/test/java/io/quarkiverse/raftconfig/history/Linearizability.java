@@ -25,11 +25,11 @@ public final class Linearizability {
         }
         Verdict verdict = new Verdict.Linearizable();
         for (Map.Entry<String, List<Operation>> property : byName.entrySet()) {
-            Verdict its = verdict(property.getKey(), property.getValue(), statesMax);
-            if (its instanceof Verdict.Violation) {
-                return its;
-            } else if (its instanceof Verdict.TooHard) {
-                verdict = its;
+            Verdict result = verdict(property.getKey(), property.getValue(), statesMax);
+            if (result instanceof Verdict.Violation) {
+                return result;
+            } else if (result instanceof Verdict.TooHard) {
+                verdict = result;
             }
         }
         return verdict;

@@ -66,8 +66,8 @@ public final class RevisionOrder {
         for (Operation operation : all) {
             byName.computeIfAbsent(operation.name(), name -> new ArrayList<>()).add(operation);
         }
-        for (List<Operation> its : byName.values()) {
-            Tries tries = Tries.of(its);
+        for (List<Operation> ofName : byName.values()) {
+            Tries tries = Tries.of(ofName);
             if (tries.contradiction() != null) {
                 return tries.contradiction();
             }
@@ -82,13 +82,13 @@ public final class RevisionOrder {
                 puts.put(operation.name() + "=" + put.value(), operation);
             }
             if (operation.response() instanceof Response.Done done) {
-                Map<String, Operation> its = shown.computeIfAbsent(done.revision(), revision -> new LinkedHashMap<>());
-                for (Operation other : its.values()) {
+                Map<String, Operation> atRevision = shown.computeIfAbsent(done.revision(), revision -> new LinkedHashMap<>());
+                for (Operation other : atRevision.values()) {
                     if (!areOneTransaction(other, operation)) {
                         return Verdict.Violation.of("two writes made one revision", other, operation);
                     }
                 }
-                its.put(operation.name(), operation);
+                atRevision.put(operation.name(), operation);
                 note(operation, done.revision(), done.revision());
             } else if (operation.isWrite() && operation.response() instanceof Response.Unknown) {
                 note(operation, 1, Long.MAX_VALUE);
@@ -96,9 +96,9 @@ public final class RevisionOrder {
         }
         for (Operation operation : operations) {
             if (operation.response() instanceof Response.Found found) {
-                Map<String, Operation> its = shown.computeIfAbsent(found.revision(), revision -> new LinkedHashMap<>());
-                its.putIfAbsent(operation.name(), operation);
-                for (Operation other : its.values()) {
+                Map<String, Operation> atRevision = shown.computeIfAbsent(found.revision(), revision -> new LinkedHashMap<>());
+                atRevision.putIfAbsent(operation.name(), operation);
+                for (Operation other : atRevision.values()) {
                     boolean same = other.name().equals(operation.name()) ? found.value().equals(valueAfter(other))
                             : areOneTransaction(writeOf(other), writeOf(operation));
                     if (!same) {
@@ -158,8 +158,8 @@ public final class RevisionOrder {
         for (LocalRead read : reads) {
             series.computeIfAbsent(List.of(read.node(), read.name()), where -> new ArrayList<>()).add(read);
         }
-        for (List<LocalRead> its : series.values()) {
-            Verdict verdict = neverGoesBackAtOneNode(its);
+        for (List<LocalRead> ofSeries : series.values()) {
+            Verdict verdict = neverGoesBackAtOneNode(ofSeries);
             if (verdict != null) {
                 return verdict;
             }

@@ -65,14 +65,14 @@ class NameTest {
         assertThat(valid).hasSizeGreaterThan(5_000);
 
         for (Name name : valid) {
-            List<String> theirs = new ArrayList<>();
+            List<String> smallRyeSegments = new ArrayList<>();
             for (NameIterator it = new NameIterator(name.withoutProfile()); it.hasNext(); it.next()) {
-                theirs.add(it.getNextSegment());
+                smallRyeSegments.add(it.getNextSegment());
             }
             List<String> ours = new ArrayList<>();
             name.segments()
                     .forEach(it -> ours.add(it.isInBrackets() ? ours.remove(ours.size() - 1) + it.written() : it.text()));
-            assertThat(ours).as("%s", name).isEqualTo(theirs);
+            assertThat(ours).as("%s", name).isEqualTo(smallRyeSegments);
         }
     }
 

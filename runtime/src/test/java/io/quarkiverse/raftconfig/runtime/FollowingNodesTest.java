@@ -211,9 +211,9 @@ class FollowingNodesTest {
 
     /** As that of the application, without its rules for values. */
     private static ConfigClient client(RunningNode node) {
-        WriteValidator rules = new WriteValidator(node.settings().writeLimits(),
+        WriteValidator validator = new WriteValidator(node.settings().writeLimits(),
                 (name, value) -> List.of(), node.encryption());
-        return new ConfigClient(node.node(), rules,
+        return new ConfigClient(node.node(), validator,
                 new QuarkusCallingThread(FollowingNodesTest.class.getClassLoader(), "test", node.times()), 1);
     }
 

@@ -134,9 +134,9 @@ class FormerClustersTest {
 
     private static void restore(Backup backup, RunningNode member) {
         Settings settings = member.settings();
-        WriteValidator rules = new WriteValidator(settings.writeLimits(), (name, value) -> List.of(),
+        WriteValidator validator = new WriteValidator(settings.writeLimits(), (name, value) -> List.of(),
                 member.encryption());
-        ConfigClient client = new ConfigClient(member.node(), rules,
+        ConfigClient client = new ConfigClient(member.node(), validator,
                 new QuarkusCallingThread(FormerClustersTest.class.getClassLoader(), "test", member.times()), 0);
         new TestWrites.Restoring(client).restore(backup, false, Duration.ofSeconds(10)).await().atMost(Duration.ofSeconds(60));
     }

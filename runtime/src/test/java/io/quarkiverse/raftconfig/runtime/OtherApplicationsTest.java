@@ -257,9 +257,9 @@ class OtherApplicationsTest {
     }
 
     private void write(RunningNode through, String name, String value, boolean isDryRun) {
-        WriteValidator rules = new WriteValidator(through.settings().writeLimits(),
+        WriteValidator validator = new WriteValidator(through.settings().writeLimits(),
                 (any, other) -> List.of(), through.encryption());
-        ConfigClient client = new ConfigClient(through.node(), rules,
+        ConfigClient client = new ConfigClient(through.node(), validator,
                 new QuarkusCallingThread(OtherApplicationsTest.class.getClassLoader(), "test", through.times()), 1);
         Transaction transaction = new Transaction("test", null, null,
                 List.of(new Transaction.Change(name, value, Expectation.none())));

@@ -126,15 +126,15 @@ class SecuritySettingsTest {
             });
 
             // then each setting has the value that it has with an empty store
-            NameRules its = new NameRules(List.of(), NameRules.matching(List.of()));
-            Map<String, String> expected = settings(config(file, unlisted, Map.of(), its, true));
+            NameRules rules = new NameRules(List.of(), NameRules.matching(List.of()));
+            Map<String, String> expected = settings(config(file, unlisted, Map.of(), rules, true));
             assertThat(settings(config(file, unlisted, stored, new NameRules(List.of(), NameRules.matching(List.of())), true)))
                     .as("seed %d: %s %s %s", seed, file, unlisted, stored).isEqualTo(expected);
 
             // and it has that without the interceptor too if writes of protected names are rejected
-            affected += settings(config(file, unlisted, stored, its, false)).equals(expected) ? 0 : 1;
-            stored.keySet().removeIf(its::isProtected);
-            assertThat(settings(config(file, unlisted, stored, its, false)))
+            affected += settings(config(file, unlisted, stored, rules, false)).equals(expected) ? 0 : 1;
+            stored.keySet().removeIf(rules::isProtected);
+            assertThat(settings(config(file, unlisted, stored, rules, false)))
                     .as("seed %d: %s %s %s", seed, file, unlisted, stored).isEqualTo(expected);
         }
         assertThat(affected).as("runs in which stored values would change a setting").isGreaterThan(RUNS / 10);

@@ -82,9 +82,9 @@ class TrialOverlayTest {
     }
 
     private String shown() {
-        Shop its = (Shop) shop.get();
-        return price.get() + " " + config.getValue("price", Integer.class) + " " + its.price() + " " + its.tags() + " "
-                + its.map();
+        Shop mapping = (Shop) shop.get();
+        return price.get() + " " + config.getValue("price", Integer.class) + " " + mapping.price() + " " + mapping.tags() + " "
+                + mapping.map();
     }
 
     @Test

@@ -57,8 +57,8 @@ final class Gaps implements AutoCloseable {
                 });
                 start(leader);
             }
-            gaps.forEach((when, its) -> out.printf(Locale.ROOT, "%-12s longest gap, %s: %s%n", subject.name(), when,
-                    new Percentiles(its)));
+            gaps.forEach((when, durations) -> out.printf(Locale.ROOT, "%-12s longest gap, %s: %s%n", subject.name(), when,
+                    new Percentiles(durations)));
             out.printf(Locale.ROOT, "%-12s a node is ready again after %s%n", subject.name(), new Percentiles(starts));
             out.printf(Locale.ROOT, "%-12s %d writes failed%n", subject.name(), writes.failed());
         }
@@ -88,7 +88,7 @@ final class Gaps implements AutoCloseable {
     private void measure(PacedWrites writes, String when, Runnable what) {
         long from = System.nanoTime();
         what.run();
-        gaps.computeIfAbsent(when, its -> new ArrayList<>()).add(writes.longestGap(from, System.nanoTime()));
+        gaps.computeIfAbsent(when, key -> new ArrayList<>()).add(writes.longestGap(from, System.nanoTime()));
     }
 
     private CompletionStage<?> write(int writer, String name, String value) {

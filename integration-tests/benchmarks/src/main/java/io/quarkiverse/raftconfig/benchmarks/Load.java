@@ -195,11 +195,11 @@ public final class Load {
                 restarts.put(cluster == overTls ? "over TLS" : "in plain text", new Restarts(follower));
             }
             for (int run = 0; run <= runs; run++) { // The first one fills the page cache.
-                for (Restarts its : restarts.values()) {
-                    its.add(run > 0);
+                for (Restarts measured : restarts.values()) {
+                    measured.add(run > 0);
                 }
             }
-            restarts.forEach((what, its) -> out.println(what + ": " + its));
+            restarts.forEach((what, measured) -> out.println(what + ": " + measured));
         }
     }
 

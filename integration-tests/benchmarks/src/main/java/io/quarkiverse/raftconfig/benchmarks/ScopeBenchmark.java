@@ -33,8 +33,8 @@ import io.quarkus.runtime.Quarkus;
 @SuppressWarnings("NullAway.Init") // JMH calls @Setup first.
 public class ScopeBenchmark {
     /**
-     * {@code @ApplicationScoped}, that with an empty interceptor, {@code @ConfigScoped},
-     * and that with {@code @PreDestroy}, whose calls are counted.
+     * {@code @ApplicationScoped}, that with an empty interceptor, {@code @ConfigScoped}, and that with {@code @PreDestroy},
+     * whose calls are counted.
      */
     @Param({ "application", "intercepted", "config", "counted" })
     String scope;

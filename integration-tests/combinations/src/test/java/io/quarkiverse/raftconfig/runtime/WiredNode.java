@@ -134,10 +134,11 @@ public final class WiredNode {
         Keepers keepers = new Keepers(schema, reads.reads(), readers, parts,
                 new Keepers.Start(shown.now().imagined(), Set.of(), false));
         PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, profiles, parts, keepers);
-        HypotheticalConfig imagined = new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application);
-        OldValues oldValues = new OldValues(schema, uses, keepers, reads.reads(), imagined, shown::now);
+        HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN,
+                application);
+        OldValues oldValues = new OldValues(schema, uses, keepers, reads.reads(), hypothetical, shown::now);
         uses.startHasEnded(loop::execute);
-        NextStart start = new NextStart(schema, uses, imagined, values, ConfigValidator.EMPTY);
+        NextStart start = new NextStart(schema, uses, hypothetical, values, ConfigValidator.EMPTY);
         LocalChecks checks = new LocalChecks(schema, uses, values, start, profile -> true, true);
         Usages usages = new Usages(schema, uses, oldValues, new Shadows(config, source), names);
         Build build = new Build(deployment.name(), schema.fingerprint(), profiles);
@@ -261,25 +262,26 @@ public final class WiredNode {
     }
 
     /** {@link LocalApplication} without beans. In a trial it is at work, and objects if it can't read one of its properties. */
-    private record InTrials(LocalApplication here, Schema schema, DeclaredValues values, Config config) implements Application {
+    private record InTrials(LocalApplication localApplication, Schema schema, DeclaredValues values,
+            Config config) implements Application {
         @Override
         public Build build() {
-            return here.build();
+            return localApplication.build();
         }
 
         @Override
         public boolean declares(List<String> names) {
-            return here.declares(names);
+            return localApplication.declares(names);
         }
 
         @Override
         public void tries(Frame.@Nullable Try tried) {
-            here.tries(tried);
+            localApplication.tries(tried);
         }
 
         @Override
         public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
-            return here.judge(inquiry, timeoutMillis);
+            return localApplication.judge(inquiry, timeoutMillis);
         }
 
         @Override

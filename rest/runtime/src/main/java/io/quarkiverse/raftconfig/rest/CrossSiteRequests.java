@@ -39,10 +39,10 @@ final class CrossSiteRequests {
             // Browsers and proxies leave it out.
             int usualPort = "https".equals(from.getScheme()) ? 443 : 80;
             // Names of containers can have an underscore. Then the URI has an authority, but no host.
-            HostAndPort its = from.getRawAuthority() == null ? null
+            HostAndPort authority = from.getRawAuthority() == null ? null
                     : HostAndPort.parseAuthority(from.getRawAuthority(), usualPort);
-            return called != null && its != null && plain(its.host()).equalsIgnoreCase(plain(called.host()))
-                    && its.port() == (called.port() > 0 ? called.port() : usualPort);
+            return called != null && authority != null && plain(authority.host()).equalsIgnoreCase(plain(called.host()))
+                    && authority.port() == (called.port() > 0 ? called.port() : usualPort);
         } catch (IllegalArgumentException e) {
             return false;
         }

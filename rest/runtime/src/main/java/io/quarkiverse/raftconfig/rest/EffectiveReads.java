@@ -61,7 +61,7 @@ final class EffectiveReads {
 
     EffectiveReads(Node node, ConfigClient client, Usages usages, LiveParts parts, OtherValues others) {
         this.node = node;
-        this.names = client.rules().names();
+        this.names = client.validator().names();
         this.usages = usages;
         this.uses = usages.uses();
         this.oldValues = usages.oldValues();
@@ -129,8 +129,9 @@ final class EffectiveReads {
         ArrayNode list = view.put("followers", node.followers().below().followers()).putArray("restartPending");
         Stream.concat(own.keySet().stream(), ofFollowers.keySet().stream().filter(isOnPage)).sorted().distinct()
                 .forEach(name -> {
-                    ObjectNode its = list.addObject().put("name", name).put("followers", ofFollowers.getOrDefault(name, 0L));
-                    own.getOrDefault(name, Collections.emptySortedSet()).forEach(its.putArray("places")::add);
+                    ObjectNode application = list.addObject().put("name", name)
+                            .put("followers", ofFollowers.getOrDefault(name, 0L));
+                    own.getOrDefault(name, Collections.emptySortedSet()).forEach(application.putArray("places")::add);
                 });
         return view;
     }

@@ -57,9 +57,9 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
      * @throws Problem if some properties can't be stored, and the client has not asked to skip them
      * @throws LimitExceeded in the same case, if a name or value is too large
      */
-    static FileChanges of(PropertyFiles.Import file, ConfigTable now, WriteValidator rules,
+    static FileChanges of(PropertyFiles.Import file, ConfigTable now, WriteValidator validator,
             Function<Change, @Nullable String> obstacle, Function<List<Change>, Set<String>> drifted) {
-        FileSecrets secrets = new FileSecrets(now, rules.names());
+        FileSecrets secrets = new FileSecrets(now, validator.names());
         SortedMap<String, @Nullable String> values = secrets.withoutPlaceholders(file.values());
         ImportOptions options = file.options();
         Rights rights = file.request().caller().rights();
@@ -72,7 +72,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         FileLists lists = new FileLists(values, now, secrets);
         List<Change> differences = differences(values, now, secrets);
         lists.removals(options.replaces()).stream()
-                .filter(it -> options.covers(it) && !options.ignores(it, rules.names()) && !rights.needAdminFor(it))
+                .filter(it -> options.covers(it) && !options.ignores(it, validator.names()) && !rights.needAdminFor(it))
                 .forEach(it -> differences.add(removal(it)));
         if (options.keepsSecrets()) {
             secrets.removeStored(differences);
@@ -88,14 +88,14 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
                 add(change, obstacle.apply(change), removals, refused);
             } else if (!parts.contains(change.name())) {
                 String problem = rights.needAdminFor(change.name()) ? FOR_ADMINS
-                        : secrets.isEncrypted(change.name(), value) ? FileSecrets.ENCRYPTED : rules.problem(change);
+                        : secrets.isEncrypted(change.name(), value) ? FileSecrets.ENCRYPTED : validator.problem(change);
                 add(change, problem == null ? obstacle.apply(change) : problem, changes, refused);
             }
         }
         parts.forEach(it -> refused.put(removal(it), PART_OF_TEXT));
         lists.unclearSecrets(Stream.concat(changes.stream(), removals.stream()).map(Change::name).toList())
                 .forEach(it -> refused.put(removal(it), SECRET_OF_CHANGED_LIST));
-        FileChanges found = withWholeLists(changes, removals, refused, options, rules);
+        FileChanges found = withWholeLists(changes, removals, refused, options, validator);
         reasons.addAll(found.skipped);
         return new FileChanges(found.changes, reasons);
     }
@@ -121,11 +121,11 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
     }
 
     private static FileChanges withWholeLists(List<Change> changes, List<Change> removals, Map<Change, String> refused,
-            ImportOptions options, WriteValidator rules) {
+            ImportOptions options, WriteValidator validator) {
         List<Violation> reasons = new ArrayList<>();
         refused.forEach((change, problem) -> reasons.add(new Violation(Checks.printable(change.name()), problem)));
         if (!refused.isEmpty() && !options.skipsRefused()) {
-            throw notImported(refused.keySet(), reasons, rules);
+            throw notImported(refused.keySet(), reasons, validator);
         }
         // A list is imported completely or not at all. Otherwise it would be a mix of the old and the new one.
         Set<String> kept = new HashSet<>();
@@ -142,7 +142,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
      * starting.
      */
     FileChanges withoutHalves(ConfigClient client, PropertyUses uses) {
-        ApplicationChecks values = client.rules().values();
+        ApplicationChecks values = client.validator().values();
         Writer writer = client.writer();
         List<Change> whole = new ArrayList<>(changes);
         List<Violation> reasons = new ArrayList<>(skipped);
@@ -277,10 +277,10 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         }
     }
 
-    private static Problem notImported(Set<Change> refused, List<Violation> reasons, WriteValidator rules) {
+    private static Problem notImported(Set<Change> refused, List<Violation> reasons, WriteValidator validator) {
         boolean names = refused.stream().anyMatch(it -> PropertyName.problem(it.name()) != null);
         if (!names) {
-            rules.checkSizesOfImport(refused.stream());
+            validator.checkSizesOfImport(refused.stream());
         }
         return Problem.notImported(names, reasons.subList(0, Math.min(reasons.size(), WriteValidator.IMPORT_VIOLATIONS_MAX)));
     }

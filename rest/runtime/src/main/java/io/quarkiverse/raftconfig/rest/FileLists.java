@@ -15,9 +15,8 @@ import io.quarkiverse.raftconfig.state.ConfigTable;
 /**
  * Compares the lists of an imported file with those of the store. A list has either one value with commas or one property per
  * element, from the first one on. In both forms it replaces the whole list in the store; other elements only replace
- * themselves.
- * If the file has no value for a secret in a list, the store keeps it only if the rest of the list is unchanged. Otherwise the
- * secret could end up in another element.
+ * themselves. If the file has no value for a secret in a list, the store keeps it only if the rest of the list is unchanged.
+ * Otherwise the secret could end up in another element.
  */
 final class FileLists {
     private final SortedMap<String, @Nullable String> values;

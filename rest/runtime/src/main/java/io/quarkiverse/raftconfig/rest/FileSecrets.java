@@ -55,10 +55,10 @@ record FileSecrets(ConfigTable now, NameRules names) {
     }
 
     /** The secrets among the names of a file that the store could have, but lacks even after {@code changes}. */
-    List<String> missing(Stream<String> inFile, List<Change> changes, WriteValidator rules) {
+    List<String> missing(Stream<String> inFile, List<Change> changes, WriteValidator validator) {
         Set<String> written = changes.stream().map(Change::name).collect(Collectors.toSet());
         return inFile.filter(it -> names.isSecret(it) && now.get(it).isEmpty() && !written.contains(it)
-                && rules.canStore(it)).toList();
+                && validator.canStore(it)).toList();
     }
 
     /**

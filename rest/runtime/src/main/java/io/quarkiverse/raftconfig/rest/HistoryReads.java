@@ -45,7 +45,7 @@ final class HistoryReads {
         this.node = node;
         this.responses = responses;
         this.client = client;
-        this.names = client.rules().names();
+        this.names = client.validator().names();
     }
 
     Uni<ResponseBuilder> ofProperty(Call call, String name) {

@@ -45,18 +45,18 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
     static ImportDraft of(PropertyFiles.Import file, VisibleState state, long revision, ConfigClient client,
             PropertyUses uses, Map<String, String> rejected) {
         ImportOptions options = file.options();
-        WriteValidator rules = client.rules();
+        WriteValidator validator = client.validator();
         // As in an export, so temporary values count as different only if the file changes what stays after them.
         ConfigTable table = state.lastingAt(revision);
-        FileSecrets secrets = new FileSecrets(table, rules.names());
+        FileSecrets secrets = new FileSecrets(table, validator.names());
         ImportSource source = options.source();
-        SourceMarks marks = source == null ? null : new SourceMarks(source, state.asOf(revision), rules.names());
+        SourceMarks marks = source == null ? null : new SourceMarks(source, state.asOf(revision), validator.names());
 
         boolean overwrites = !options.keepsDrift() && options.guards().source() == null;
         List<Drift> kept = new ArrayList<>();
-        Function<Change, @Nullable String> untried = untried(file, state, rules);
+        Function<Change, @Nullable String> untried = untried(file, state, validator);
         Function<Change, @Nullable String> obstacle = it -> rejected.getOrDefault(it.name(), untried.apply(it));
-        FileChanges possible = FileChanges.of(file, table, rules, obstacle, differences -> {
+        FileChanges possible = FileChanges.of(file, table, validator, obstacle, differences -> {
             if (marks != null && !overwrites) {
                 // The caller can't change the others, and may have no right to read who has.
                 kept.addAll(new DriftSearch(marks).overwrittenBy(
@@ -66,40 +66,41 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         });
         FileChanges found = options.skipsRefused() ? possible.withoutHalves(client, uses) : possible;
         found.requireValues(file, secrets);
-        List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), found.changes(), rules);
+        List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), found.changes(),
+                validator);
         if (marks == null) {
             return new ImportDraft(file, table, found, List.of(), file.request().comment(), List.of(), missing);
         }
         // An import also keeps the drift of a property that it skips, and the next import must find it again.
         Set<String> written = found.changes().stream().map(Change::name).collect(Collectors.toSet());
         kept.removeIf(it -> written.contains(it.name()));
-        SourceMarks.Marked marked = marks.mark(found.changes(), sameValues(file, secrets, rules), kept,
+        SourceMarks.Marked marked = marks.mark(found.changes(), sameValues(file, secrets, validator), kept,
                 file.request().comment());
         return new ImportDraft(file, table, found, marked.confirmed(), marked.comment(),
                 overwrites ? new DriftSearch(marks).overwrittenBy(found.changes()) : kept, missing);
     }
 
     /** For a repeated import without the properties from before, so that the whole file counts as different. */
-    static ImportDraft ofWholeFile(PropertyFiles.Import file, ConfigTable empty, WriteValidator rules) {
-        return new ImportDraft(file, empty, FileChanges.of(file, empty, rules, change -> null, differences -> Set.of()),
+    static ImportDraft ofWholeFile(PropertyFiles.Import file, ConfigTable empty, WriteValidator validator) {
+        return new ImportDraft(file, empty, FileChanges.of(file, empty, validator, change -> null, differences -> Set.of()),
                 List.of(), null, List.of(), List.of());
     }
 
     /** A dry run ignores that a change needs a trial, unless it is to show what is left out. */
     private static Function<Change, @Nullable String> untried(PropertyFiles.Import file, VisibleState state,
-            WriteValidator rules) {
+            WriteValidator validator) {
         WriteRequest request = file.request();
         Write empty = request.write(Write.Kind.IMPORT, request.transaction(null, List.of()));
-        RequiredTrials trials = new RequiredTrials(rules);
+        RequiredTrials trials = new RequiredTrials(validator);
         return change -> request.isDryRun() && !file.options().skipsRefused() ? null : trials.problem(change, empty, state);
     }
 
     /** The values of the file that the store has already, and that could be written again. */
-    private static List<Change> sameValues(PropertyFiles.Import file, FileSecrets secrets, WriteValidator rules) {
+    private static List<Change> sameValues(PropertyFiles.Import file, FileSecrets secrets, WriteValidator validator) {
         return file.values().entrySet().stream().map(it -> new Change(it.getKey(), it.getValue(), Expectation.none()))
                 .filter(it -> file.options().covers(it.name()) && !secrets.isSecret(it.name())
                         && secrets.now().get(it.name()).filter(stored -> stored.value().equals(it.value())).isPresent()
-                        && !file.request().caller().rights().needAdminFor(it.name()) && rules.problem(it) == null)
+                        && !file.request().caller().rights().needAdminFor(it.name()) && validator.problem(it) == null)
                 .toList();
     }
 

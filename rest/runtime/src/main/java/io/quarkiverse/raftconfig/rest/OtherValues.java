@@ -39,7 +39,7 @@ final class OtherValues {
     OtherValues(Schema schema, Shadows shadows, ConfigClient client, ConsoleSettings settings) {
         this.schema = schema;
         this.shadows = shadows;
-        this.names = client.rules().names();
+        this.names = client.validator().names();
         this.areShown = settings.otherValues();
     }
 

@@ -31,7 +31,7 @@ final class PlanOperations {
     PlanOperations(WriteResponses writeResponses, ConfigClient client) {
         this.client = client;
         this.writeResponses = writeResponses;
-        this.names = client.rules().names();
+        this.names = client.validator().names();
     }
 
     Uni<ResponseBuilder> list(Call call) {

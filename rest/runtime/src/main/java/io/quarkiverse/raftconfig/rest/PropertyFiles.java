@@ -72,7 +72,7 @@ final class PropertyFiles {
         this.responses = responses;
         this.writeResponses = writeResponses;
         this.client = client;
-        this.names = client.rules().names();
+        this.names = client.validator().names();
         this.shadows = shadows;
         this.uses = uses;
     }
@@ -151,7 +151,7 @@ final class PropertyFiles {
      */
     private SortedMap<String, @Nullable String> read(FileFormat format, String text, ImportOptions options) {
         OtherContent.rejectText(text, format);
-        FileValues file = format.read(text, client.rules().limits().importBytes());
+        FileValues file = format.read(text, client.validator().limits().importBytes());
         String missing = options.application().missingProfile(file.byName().keySet());
         if (missing != null) {
             throw Problem.invalid("profile", "has " + missing + ", but the file has only other profiles. Check its spelling. "
@@ -248,7 +248,7 @@ final class PropertyFiles {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }
         ImportDraft draft = ImportDraft.ofWholeFile(file, new ConfigTable(done, Collections.emptyNavigableMap()),
-                client.rules());
+                client.validator());
         if (!request.skipsApproval() && draft.found().changes().stream().anyMatch(it -> names.needsApproval(it.name()))) {
             // It was only proposed.
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());

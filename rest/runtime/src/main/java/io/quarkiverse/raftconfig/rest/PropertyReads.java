@@ -40,7 +40,7 @@ final class PropertyReads {
 
     PropertyReads(ConfigClient client) {
         this.client = client;
-        this.names = client.rules().names();
+        this.names = client.validator().names();
     }
 
     Uni<ResponseBuilder> list(Call call) {

@@ -59,7 +59,7 @@ final class Proposals {
         this.responses = responses;
         this.writeResponses = writeResponses;
         this.client = client;
-        this.names = client.rules().names();
+        this.names = client.validator().names();
     }
 
     Uni<ResponseBuilder> list(Call call) {
@@ -113,9 +113,9 @@ final class Proposals {
         if (leaveOut != null) {
             caller.requireAdmin("a trial that leaves out applications");
         }
-        long its = Objects.requireNonNull(named);
+        long number = Objects.requireNonNull(named);
         return client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())).flatMap(state -> {
-            Proposal proposal = approvable(its, caller, state);
+            Proposal proposal = approvable(number, caller, state);
             Transaction approval = request.transaction(comment(proposal), List.of())
                     .expecting(request.matchedRevision());
             String lasts = proposal.options().trial();
@@ -126,11 +126,11 @@ final class Proposals {
             WriteRequest whole = request.with(trial,
                     ScheduleParameters.read(proposal.options().begins(), proposal.options().ends(), new Checks()));
             return client
-                    .write(whole.write(Write.Kind.APPROVAL, approval).about(new Target.OpenProposal(its))
+                    .write(whole.write(Write.Kind.APPROVAL, approval).about(new Target.OpenProposal(number))
                             .with(Write.Option.AFTER_READ))
                     .flatMap(written -> writeResponses.changed(whole, written, Json.object()));
         }).onFailure(RevisionMismatch.class).transform(mismatch -> Problem.mismatch(mismatch,
-                "Proposal " + its + " can't be approved any more: it has ended, or one of its properties was written since. "
+                "Proposal " + number + " can't be approved any more: it has ended, or one of its properties was written since. "
                         + "GET /proposals lists those that are open"));
     }
 

@@ -25,9 +25,8 @@ import io.vertx.ext.web.RoutingContext;
 
 /**
  * Checks requests before Quarkus REST reads their bodies: the site ({@link CrossSiteRequests}), the caller
- * ({@link Authentication},
- * {@code Rights}), the method and the size of the body. Quarkus would reject unknown methods and large bodies too, but without
- * a {@link Problem}. Only requests to this API pass through here.
+ * ({@link Authentication}, {@code Rights}), the method and the size of the body. Quarkus would reject unknown methods and large
+ * bodies too, but without a {@link Problem}. Only requests to this API pass through here.
  */
 @Singleton
 public class RequestFilter {
@@ -42,7 +41,7 @@ public class RequestFilter {
     public RequestFilter(Responses responses, Authentication authentication, ConfigClient client) {
         this.responses = responses;
         this.authentication = authentication;
-        this.limits = client.rules().limits();
+        this.limits = client.validator().limits();
     }
 
     /**

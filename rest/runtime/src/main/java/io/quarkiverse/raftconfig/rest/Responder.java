@@ -26,9 +26,9 @@ final class Responder {
 
     /** As {@link #respond}, for an operation that only has JSON. */
     Uni<Response> json(Call call, Function<Call, Uni<ResponseBuilder>> operation) {
-        return respond(call, its -> {
-            MediaTypes.accepted(its.headers(), MediaTypes.JSON);
-            return operation.apply(its);
+        return respond(call, accepted -> {
+            MediaTypes.accepted(accepted.headers(), MediaTypes.JSON);
+            return operation.apply(accepted);
         });
     }
 

@@ -67,7 +67,7 @@ final class Rollbacks {
         if (written.rolledBack() != null) {
             writeResponses.addChanges(view, written.rolledBack(), written.verdicts());
         }
-        NameRules names = client.rules().names();
+        NameRules names = client.validator().names();
         for (PlanEvent event : written.plans()) {
             view.withArray("plans").add(Views.addApproval(Views.event(event, names), event.plan().name(), names));
         }

@@ -98,10 +98,10 @@ final class TrialReport {
 
     /** Adds to the response of a write who has tried the values, and what has judged. */
     void addTo(ObjectNode response) {
-        ConductedTrial.Progress its = last;
+        ConductedTrial.Progress progress = last;
         // If no application declares the property, nobody has tried its value.
-        if (its != null && its.step() != Frame.Step.CALL) {
-            response.set("trial", view(its));
+        if (progress != null && progress.step() != Frame.Step.CALL) {
+            response.set("trial", view(progress));
         }
     }
 

@@ -57,10 +57,10 @@ record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, bool
 
     /** @param parameters of the operation, besides {@code timeout}, {@code leaveOut}, {@code unjudged} and {@code until} */
     static WriteRequest of(Call call, String... parameters) {
-        Set<String> its = Set.of(parameters);
+        Set<String> supported = Set.of(parameters);
         Checks checks = call.checks();
-        boolean isDryRun = its.contains("dryRun") && "true".equals(call.oneOf("dryRun", "true", "false"));
-        TrialReport trial = its.contains("trial") ? trial(call, isDryRun, its.contains("text")) : null;
+        boolean isDryRun = supported.contains("dryRun") && "true".equals(call.oneOf("dryRun", "true", "false"));
+        TrialReport trial = supported.contains("trial") ? trial(call, isDryRun, supported.contains("text")) : null;
         String match = call.header("If-Match");
         Long ifMatch = "*".equals(match) ? Long.valueOf(ANY)
                 : ETags.newest(match, checks, "must be * or an ETag, such as \"42\"");
@@ -72,12 +72,13 @@ record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, bool
         }
         String key = checks.matching(IDEMPOTENCY_KEY, "idempotencyKey", call.header("Idempotency-Key"),
                 "must be 1 to 255 printable ASCII characters");
-        return new WriteRequest(Caller.of(call), isDryRun, its.contains("await") && call.oneOf("await", "applied") != null,
-                its.contains("approval") && call.oneOf("approval", "none") != null,
-                its.contains("trial") && "none".equals(call.get("trial")),
-                its.contains("unknown") && call.oneOf("unknown", "accept") != null,
-                its.contains("comment") ? checks.comment(call.get("comment")) : null, call.timeout(), trial,
-                its.contains("at") ? schedule(call, trial) : Schedule.NOW, ifMatch, noneMatch != null,
+        return new WriteRequest(Caller.of(call), isDryRun,
+                supported.contains("await") && call.oneOf("await", "applied") != null,
+                supported.contains("approval") && call.oneOf("approval", "none") != null,
+                supported.contains("trial") && "none".equals(call.get("trial")),
+                supported.contains("unknown") && call.oneOf("unknown", "accept") != null,
+                supported.contains("comment") ? checks.comment(call.get("comment")) : null, call.timeout(), trial,
+                supported.contains("at") ? schedule(call, trial) : Schedule.NOW, ifMatch, noneMatch != null,
                 // Different callers can use the same key without a conflict.
                 key == null ? null : StampedCommand.keyOf(Caller.of(call).name(), key));
     }
@@ -119,10 +120,10 @@ record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, bool
     }
 
     /** The same request, with the trial and the times of a proposal that it approves. */
-    WriteRequest with(@Nullable TrialReport itsTrial, Schedule itsSchedule) {
+    WriteRequest with(@Nullable TrialReport newTrial, Schedule newSchedule) {
         return new WriteRequest(caller, isDryRun, awaitsMembers, skipsApproval, skipsTrial, acceptsUnknown, comment, timeout,
-                itsTrial,
-                itsSchedule, ifMatch, isForNew, idempotencyKey);
+                newTrial,
+                newSchedule, ifMatch, isForNew, idempotencyKey);
     }
 
     /** A write with the options of this request. */

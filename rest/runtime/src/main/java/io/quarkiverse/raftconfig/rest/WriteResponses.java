@@ -55,17 +55,17 @@ final class WriteResponses {
     private final Node node;
     private final ConfigClient client;
     private final EffectViews effects;
-    private final WriteValidator rules;
+    private final WriteValidator validator;
     private final NameRules names;
     private final Shadows shadows;
 
     WriteResponses(Node node, ConfigClient client, Usages usages, Build build) {
         this.node = node;
         this.client = client;
-        this.rules = client.rules();
-        this.names = rules.names();
+        this.validator = client.validator();
+        this.names = validator.names();
         this.shadows = usages.shadows();
-        this.effects = new EffectViews(usages, rules.values(), build);
+        this.effects = new EffectViews(usages, validator.values(), build);
     }
 
     /** The result of a write of one property. */
@@ -114,7 +114,7 @@ final class WriteResponses {
     private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write, Shadows.@Nullable Winner winner) {
         write.add(view, name, winner);
         Views.addApproval(view, name, names);
-        return rules.needsTrial(name) ? view.put("needsTrial", true) : view;
+        return validator.needsTrial(name) ? view.put("needsTrial", true) : view;
     }
 
     /** The response to a write of several properties. */

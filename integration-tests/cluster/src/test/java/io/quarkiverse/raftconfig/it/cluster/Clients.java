@@ -69,7 +69,7 @@ final class Clients implements AutoCloseable {
                 try {
                     client.act(current);
                 } finally {
-                    current.underWay.decrementAndGet();
+                    current.inProgress.decrementAndGet();
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
@@ -83,11 +83,11 @@ final class Clients implements AutoCloseable {
     private Round enter() {
         while (true) {
             Round current = round;
-            current.underWay.incrementAndGet();
+            current.inProgress.incrementAndGet();
             if (current == round) {
                 return current;
             }
-            current.underWay.decrementAndGet();
+            current.inProgress.decrementAndGet();
         }
     }
 
@@ -96,7 +96,7 @@ final class Clients implements AutoCloseable {
         Round over = round;
         rounds++;
         round = new Round(prefix, rounds, over.newest());
-        await("the operations of a round").atMost(SOON).until(() -> over.underWay.get() == 0);
+        await("the operations of a round").atMost(SOON).until(() -> over.inProgress.get() == 0);
         for (String name : over.names) {
             // What was acknowledged and is lost would be missed here.
             await("a read of " + name).atMost(SOON).until(() -> reader.read(over, replicas.get(0), name));

@@ -61,9 +61,9 @@ final class Customers implements AutoCloseable {
 
     /** The replicas that have failed payments since the last call, and how. */
     SortedMap<String, String> failed() {
-        SortedMap<String, String> its = new TreeMap<>(failed);
+        SortedMap<String, String> failures = new TreeMap<>(failed);
         failed.clear();
-        return its;
+        return failures;
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Tells at once when a file appears in a directory, under its own name or by a renaming. */
+/** Reports at once when a file appears in a directory, under its own name or by a renaming. */
 final class FileWatch implements AutoCloseable {
     private final WatchService service;
 

@@ -304,20 +304,20 @@ class KubernetesIT {
         Path ledger = Path.of(ThreeReplicas.required("cluster.ledger"));
         kubernetes.images("ledger", ledger.resolve("quarkus-app"));
         Path manifest = generated(ledger, "ledger:1");
-        KubernetesShop its = new KubernetesShop(kubernetes, "ledger");
+        KubernetesShop deployed = new KubernetesShop(kubernetes, "ledger");
 
         // when it is deployed for the first time, then the Job uses the deployed values, and the pods start after it
-        its.apply(manifest);
-        assertThat(its.kubectl("logs", FLYWAY_JOB)).contains("RAFTCFG01241", "deployed_history");
+        deployed.apply(manifest);
+        assertThat(deployed.kubectl("logs", FLYWAY_JOB)).contains("RAFTCFG01241", "deployed_history");
 
         // when it is deployed again, then the Job reads the values of the cluster, without joining it
-        its.put("ledger.history", "replicated_history");
-        its.kubectl("delete", FLYWAY_JOB);
-        its.apply(manifest);
-        its.kubectl("wait", "--for=condition=complete", FLYWAY_JOB, "--timeout=120s");
-        assertThat(its.kubectl("logs", FLYWAY_JOB)).contains("replicated_history").doesNotContain("RAFTCFG01241");
-        its.awaitMembers(3, 0);
-        its.stop();
+        deployed.put("ledger.history", "replicated_history");
+        deployed.kubectl("delete", FLYWAY_JOB);
+        deployed.apply(manifest);
+        deployed.kubectl("wait", "--for=condition=complete", FLYWAY_JOB, "--timeout=120s");
+        assertThat(deployed.kubectl("logs", FLYWAY_JOB)).contains("replicated_history").doesNotContain("RAFTCFG01241");
+        deployed.awaitMembers(3, 0);
+        deployed.stop();
     }
 
     @ParameterizedTest
@@ -352,15 +352,15 @@ class KubernetesIT {
         assertThat(manifest).doesNotContain("runAsUser", "runAsGroup", "fsGroup:");
 
         // when the pods get a user as from OpenShift
-        KubernetesShop its = new KubernetesShop(kubernetes, "openshift");
-        its.apply(kubernetes.file("openshift.yaml",
+        KubernetesShop openshift = new KubernetesShop(kubernetes, "openshift");
+        openshift.apply(kubernetes.file("openshift.yaml",
                 manifest.replaceAll("( +)runAsNonRoot: true", "$0\n$1runAsUser: 1000680000\n$1fsGroup: 1000680000")));
 
         // then the cluster and its backup work
-        its.put("shop.banner", "Open");
-        its.kubectl("create", "job", "backup", "--from=cronjob/shop-backup");
-        its.kubectl("wait", "--for=condition=complete", "job/backup", "--timeout=60s");
-        its.stop();
+        openshift.put("shop.banner", "Open");
+        openshift.kubectl("create", "job", "backup", "--from=cronjob/shop-backup");
+        openshift.kubectl("wait", "--for=condition=complete", "job/backup", "--timeout=60s");
+        openshift.stop();
     }
 
     /** The machines exist only for the scheduler. It would prefer the large ones. */
@@ -368,14 +368,14 @@ class KubernetesIT {
     @CsvSource({ "zones, 'a,a,a,b,c', 'large-[123],small-4,small-5'", "no-zones, ',,', 'large-1,small-2,small-3'" })
     void votersAreSpread(String namespace, String zones, String expected) throws IOException {
         // given machines, of which those in the first zone are large
-        KubernetesShop its = new KubernetesShop(kubernetes, namespace);
+        KubernetesShop deployed = new KubernetesShop(kubernetes, namespace);
         List<String> all = List.of(zones.split(",", -1));
         for (int i = 0; i < all.size(); i++) {
             boolean isLarge = i == 0 || all.get(i).equals("a");
             String name = (isLarge ? "large-" : "small-") + (i + 1);
             String size = isLarge ? "cpu: 64, memory: 256Gi" : "cpu: 1, memory: 1Gi";
             String zone = all.get(i).isEmpty() ? "" : ", topology.kubernetes.io/zone: " + all.get(i);
-            its.kubectl("create", "-f", kubernetes.file("node.yaml", """
+            deployed.kubectl("create", "-f", kubernetes.file("node.yaml", """
                     apiVersion: v1
                     kind: Node
                     metadata: {name: %s, labels: {pool: %s, kubernetes.io/hostname: %s%s}}
@@ -391,13 +391,13 @@ class KubernetesIT {
         pod.getContainers().get(0).setVolumeMounts(List.of());
         pod.setNodeSelector(Map.of("pool", namespace));
         pod.setTolerations(List.of(new TolerationBuilder().withOperator("Exists").build()));
-        its.kubectl("create", "-f", kubernetes.file("set.json", new ObjectMapper().writeValueAsString(set)).toString());
+        deployed.kubectl("create", "-f", kubernetes.file("set.json", new ObjectMapper().writeValueAsString(set)).toString());
 
         // then each is in another zone, or on another machine
         await().atMost(OUTAGE).untilAsserted(() -> assertThat(Stream.of("shop-0", "shop-1", "shop-2")
-                .map(it -> its.pod(it, ".spec.nodeName")).sorted().collect(Collectors.joining(","))).matches(expected));
-        its.kubectl("delete", "statefulset", "shop");
-        its.kubectl("delete", "nodes", "--selector=pool=" + namespace);
+                .map(it -> deployed.pod(it, ".spec.nodeName")).sorted().collect(Collectors.joining(","))).matches(expected));
+        deployed.kubectl("delete", "statefulset", "shop");
+        deployed.kubectl("delete", "nodes", "--selector=pool=" + namespace);
     }
 
     /** The manifest that was generated in {@code target}, with an image of this Kubernetes. */
@@ -418,20 +418,20 @@ class KubernetesIT {
     void theGeneratedManifestWorksToo() throws IOException {
         // given the generated manifest, with the name of an image
         Path generated = generated(ThreeReplicas.jar().resolveSibling(".."), "shop:1");
-        KubernetesShop its = new KubernetesShop(kubernetes, "generated");
-        its.apply(generated);
+        KubernetesShop deployed = new KubernetesShop(kubernetes, "generated");
+        deployed.apply(generated);
 
-        try (ServiceWrites writes = its.writes()) {
+        try (ServiceWrites writes = deployed.writes()) {
             // when the leader's pod is deleted by force, and the set is restarted
-            String leader = its.leader();
+            String leader = deployed.leader();
             writes.during("generated: forced delete of the leader",
-                    () -> its.replaced(leader, () -> its.deleteByForce(leader)));
-            writes.during("generated: restart", its::restart);
+                    () -> deployed.replaced(leader, () -> deployed.deleteByForce(leader)));
+            writes.during("generated: restart", deployed::restart);
 
             // then no write is lost
-            writes.assertNothingLost(its::written);
+            writes.assertNothingLost(deployed::written);
         }
-        its.stop();
+        deployed.stop();
     }
 
     private static Path manifests() throws IOException {

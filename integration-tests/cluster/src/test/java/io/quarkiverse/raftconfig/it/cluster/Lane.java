@@ -27,8 +27,8 @@ final class Lane {
         delayMostNanos = most.toNanos();
     }
 
-    synchronized void throttle(long itsBytesPerSecond) {
-        bytesPerSecond = itsBytesPerSecond;
+    synchronized void throttle(long bytesPerSecond) {
+        this.bytesPerSecond = bytesPerSecond;
     }
 
     synchronized void heal() {

@@ -149,20 +149,20 @@ final class PlansPromise implements Promise, AutoCloseable {
 
     /** @param names of the properties that were there at a time between these two */
     private void compare(List<String> names, long begunNanos, long nowNanos) {
-        for (Planned its : planned) {
-            boolean isThere = names.containsAll(its.names);
-            long late = outageNanos - its.outageNanos + LATE.toNanos();
-            if (!isThere && its.names.stream().anyMatch(names::contains)) {
-                broken = its + " has begun or ended in parts";
-            } else if (isThere && nowNanos < its.beginsAfterNanos() && begunNanos > its.answeredNanos) {
-                broken = its + " has begun too early";
-            } else if (!isThere && its.isKnown && its.at == 0 && nowNanos < its.endsAfterNanos()
-                    && begunNanos > its.answeredNanos) {
-                broken = its + " has ended too early";
-            } else if (isThere && its.until > 0 && begunNanos > its.isOverNanos() + late) {
-                broken = its + " has not ended";
-            } else if (!isThere && its.isKnown && its.until == 0 && begunNanos > its.isOverNanos() + late) {
-                broken = its + " has not begun";
+        for (Planned plan : planned) {
+            boolean isThere = names.containsAll(plan.names);
+            long late = outageNanos - plan.outageNanos + LATE.toNanos();
+            if (!isThere && plan.names.stream().anyMatch(names::contains)) {
+                broken = plan + " has begun or ended in parts";
+            } else if (isThere && nowNanos < plan.beginsAfterNanos() && begunNanos > plan.answeredNanos) {
+                broken = plan + " has begun too early";
+            } else if (!isThere && plan.isKnown && plan.at == 0 && nowNanos < plan.endsAfterNanos()
+                    && begunNanos > plan.answeredNanos) {
+                broken = plan + " has ended too early";
+            } else if (isThere && plan.until > 0 && begunNanos > plan.isOverNanos() + late) {
+                broken = plan + " has not ended";
+            } else if (!isThere && plan.isKnown && plan.until == 0 && begunNanos > plan.isOverNanos() + late) {
+                broken = plan + " has not begun";
             }
         }
     }
@@ -177,18 +177,18 @@ final class PlansPromise implements Promise, AutoCloseable {
             assertThat(broken).isNull();
         }
         broken = null;
-        for (Planned its : planned) {
-            List<Reply> histories = its.names.stream()
+        for (Planned plan : planned) {
+            List<Reply> histories = plan.names.stream()
                     .map(it -> replica.ask(PATIENCE, "GET", API + "properties/" + it + "/history", null)).toList();
             List<String> first = types(histories.get(0));
             // A leader whose clock is ahead then finds that the end has passed, and drops the plan.
-            boolean isDropped = wereAllDown && its.at > 0 && its.until > 0
-                    && first.equals(its.types.subList(2, its.types.size()));
-            List<String> expected = isDropped || (first.isEmpty() && !its.isKnown) ? first : its.types;
+            boolean isDropped = wereAllDown && plan.at > 0 && plan.until > 0
+                    && first.equals(plan.types.subList(2, plan.types.size()));
+            List<String> expected = isDropped || (first.isEmpty() && !plan.isKnown) ? first : plan.types;
             // It has begun once, and ended once.
-            assertThat(histories).as(its.toString()).allSatisfy(it -> assertThat(types(it)).isEqualTo(expected));
+            assertThat(histories).as(plan.toString()).allSatisfy(it -> assertThat(types(it)).isEqualTo(expected));
             assertThat(histories.stream().map(it -> it.json().path("revisions").findValuesAsText("revision")).distinct())
-                    .as("%s, together", its).hasSize(1);
+                    .as("%s, together", plan).hasSize(1);
         }
         planned.clear();
     }

@@ -22,7 +22,7 @@ final class Round {
     final List<String> names = new ArrayList<>();
     /** By name, where a client last saw it. */
     final Map<String, Long> revisions = new ConcurrentHashMap<>();
-    final AtomicInteger underWay = new AtomicInteger();
+    final AtomicInteger inProgress = new AtomicInteger();
 
     /** @param newest what showed the largest revision before: all in this round must be later */
     Round(String prefix, int number, @Nullable Operation newest) {

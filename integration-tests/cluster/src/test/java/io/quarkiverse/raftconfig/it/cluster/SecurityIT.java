@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Who may speak at the peer port of replicas that have certificates. {@link RollingRestartIT} has the ones with a secret. */
+/** Which peers may connect to the peer port of replicas that have certificates. {@link RollingRestartIT} covers a secret. */
 @Tag("thorough")
 @ExtendWith(CertifiedReplicas.class)
 @EnabledIf("canMakeCertificates")

@@ -56,12 +56,12 @@ final class ShopPods implements AutoCloseable {
 
     private Replica pod(String name, int pod) {
         // Only the addresses are those of this machine.
-        Map<String, String> its = Manifests.environment(set, name, secret);
-        its.putAll(settings);
-        its.put("quarkus.raft-config.peer.host", address(pod));
-        its.put("quarkus.raft-config.peer.port", String.valueOf(peerPort));
-        its.put("quarkus.raft-config.followers.host", address(pod));
-        return new Replica(name, Ports.free(1).get(0), directory.resolve(name), ThreeReplicas.app(), jvmOptions(), its);
+        Map<String, String> environment = Manifests.environment(set, name, secret);
+        environment.putAll(settings);
+        environment.put("quarkus.raft-config.peer.host", address(pod));
+        environment.put("quarkus.raft-config.peer.port", String.valueOf(peerPort));
+        environment.put("quarkus.raft-config.followers.host", address(pod));
+        return new Replica(name, Ports.free(1).get(0), directory.resolve(name), ThreeReplicas.app(), jvmOptions(), environment);
     }
 
     private static String address(int pod) {

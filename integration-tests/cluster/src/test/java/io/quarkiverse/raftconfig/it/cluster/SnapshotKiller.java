@@ -107,8 +107,8 @@ final class SnapshotKiller {
     }
 
     /**
-     * Kills {@code victims} within {@code within} after a file of that name has appeared in the directory of
-     * {@code watched}, which is started if it does not run.
+     * Kills {@code victims} within {@code within} after a file of that name has appeared in the directory of {@code watched},
+     * which is started if it does not run.
      *
      * @return false if no such file has appeared, and so no replica was killed
      */

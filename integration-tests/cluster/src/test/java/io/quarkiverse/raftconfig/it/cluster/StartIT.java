@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What the extension adds to each start of the shop, which also has a {@code @ConfigScoped} bean. Loading classes takes most of
- * that time. If one of these numbers is
- * exceeded: does each start need the new classes, or could they load when they are used? {@code Load start-up} shows the time.
+ * that time. If one of these numbers is exceeded: does each start need the new classes, or could they load when they are used?
+ * {@code Load start-up} shows the time.
  */
 class StartIT {
     /** The parts of this extension, and the libraries that only it brings. */

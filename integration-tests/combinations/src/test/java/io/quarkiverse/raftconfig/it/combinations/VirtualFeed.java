@@ -57,8 +57,8 @@ final class VirtualFeed implements FeedTransport {
         }
 
         @Override
-        public void listen(Listener its) {
-            listener = its;
+        public void listen(Listener listener) {
+            this.listener = listener;
             unheard.forEach(this::hear);
         }
 

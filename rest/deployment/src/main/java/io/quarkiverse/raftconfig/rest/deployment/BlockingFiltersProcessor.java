@@ -24,8 +24,7 @@ import io.smallrye.common.annotation.NonBlocking;
 /**
  * Quarkus REST runs a filter on the thread of the resource method. So if the application has filters and blocking methods, its
  * filters may block, and requests to the API pass through a worker thread. Otherwise they stay on the event loop, which is
- * faster,
- * and which the filters of a reactive application may need.
+ * faster, and which the filters of a reactive application may need.
  */
 @BuildSteps(onlyIf = { RaftConfigEnabled.class, RestProcessor.IsEnabled.class })
 public final class BlockingFiltersProcessor {

@@ -58,10 +58,10 @@ public final class StatusReads {
             DiskSpace disk, ConsoleSettings settings) {
         this.node = node;
         this.schema = schema;
-        this.encryption = client.rules().encryption();
+        this.encryption = client.validator().encryption();
         this.oldValues = oldValues;
         this.parts = parts;
-        this.stateBytesMax = client.rules().limits().store().bytes();
+        this.stateBytesMax = client.validator().limits().store().bytes();
         this.version = version;
         this.disk = disk;
         this.settings = settings;

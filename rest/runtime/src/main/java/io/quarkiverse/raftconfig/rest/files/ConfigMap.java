@@ -86,9 +86,9 @@ final class ConfigMap {
         }
         String profile = file.group(1);
         FileFormat format = FileFormat.of(file.group(2).equals("yml") ? "yaml" : file.group(2));
-        FileValues its = values.ofSameSize();
-        format.read(text, its);
-        its.byName()
+        FileValues fileValues = values.ofSameSize();
+        format.read(text, fileValues);
+        fileValues.byName()
                 .forEach((property, value) -> values.add(profile == null ? property : Name.withProfile(profile, property),
                         value));
         return true;

@@ -68,10 +68,10 @@ final class TreeReader {
     private void readConfigMaps(Map<@Nullable String, Node> list) {
         Map<String, String> found = new HashMap<>();
         for (MappingNode data : ConfigMap.dataOfItems(list, item -> members(item, 1))) {
-            FileValues its = values.ofSameSize();
-            members(data, 2).forEach(new TreeReader(its, unescape)::readEntry);
-            its.endDocument();
-            its.byName().forEach((name, value) -> {
+            FileValues itemValues = values.ofSameSize();
+            members(data, 2).forEach(new TreeReader(itemValues, unescape)::readEntry);
+            itemValues.endDocument();
+            itemValues.byName().forEach((name, value) -> {
                 if (value != null && !value.equals(found.computeIfAbsent(name, first -> value))) {
                     throw Problem.invalid(Checks.printable(name),
                             "has different values in two ConfigMaps. Import them one by one");

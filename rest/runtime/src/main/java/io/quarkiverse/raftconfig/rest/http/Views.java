@@ -86,10 +86,10 @@ public final class Views {
     public static void addDrift(ObjectNode view, List<Drift> drift) {
         ArrayNode list = view.putArray("drift");
         for (Drift each : drift) {
-            ObjectNode its = list.addObject().put("name", each.name()).put("kind", each.kind().name());
+            ObjectNode item = list.addObject().put("name", each.name()).put("kind", each.kind().name());
             Drift.Author author = each.author();
             if (author != null) {
-                its.put("revision", author.revision()).put("by", author.by()).put("at", author.at().toString())
+                item.put("revision", author.revision()).put("by", author.by()).put("at", author.at().toString())
                         .put("comment", author.comment());
             }
         }

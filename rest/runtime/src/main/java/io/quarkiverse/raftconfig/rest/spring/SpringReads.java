@@ -63,7 +63,7 @@ public final class SpringReads {
     public SpringReads(Responses responses, ConfigClient client, Shadows shadows) {
         this.responses = responses;
         this.client = client;
-        this.names = client.rules().names();
+        this.names = client.validator().names();
         this.shadows = shadows;
     }
 

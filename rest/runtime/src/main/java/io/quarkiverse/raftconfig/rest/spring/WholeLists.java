@@ -64,10 +64,10 @@ final class WholeLists {
             weaker.putAll(source);
             elements.keySet().removeIf(name -> withElements.contains(name)
                     || Name.of(name).listsAround().stream().anyMatch(replaced::contains));
-            SortedMap<String, String> its = new TreeMap<>(source);
+            SortedMap<String, String> completed = new TreeMap<>(source);
             elements.forEach((name, value) -> {
                 if (withElements.contains(Name.of(name).listsAround().get(0))) {
-                    its.putIfAbsent(name, value);
+                    completed.putIfAbsent(name, value);
                 }
             });
             source.forEach((name, value) -> {
@@ -75,7 +75,7 @@ final class WholeLists {
                     elements.put(name, value);
                 }
             });
-            whole.add(withoutGaps(its, keepsKeys));
+            whole.add(withoutGaps(completed, keepsKeys));
         }
         return whole;
     }

@@ -39,7 +39,7 @@ public final class WatchReads {
         this.responses = responses;
         this.client = client;
         this.times = times;
-        this.rules = client.rules().names();
+        this.rules = client.validator().names();
         this.encoder = new EventEncoder(rules);
     }
 

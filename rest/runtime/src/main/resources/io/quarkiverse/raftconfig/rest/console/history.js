@@ -345,8 +345,8 @@ function proposalLine(proposal) {
 
 /** @param {Change} change */
 function side({ name, type, value: now, old, masked }) {
-    const cell = (/** @type {unknown} */ its, /** @type {boolean} */ exists) =>
-        html`<td>${exists ? its : html`<span class="muted">${t('notSet')}</span>`}</td>`;
+    const cell = (/** @type {unknown} */ content, /** @type {boolean} */ exists) =>
+        html`<td>${exists ? content : html`<span class="muted">${t('notSet')}</span>`}</td>`;
     const [before, after] = old && now && !masked ? sides(old, now) : [value(old, masked), value(now, masked)];
     return html`<tr>
         <th scope="row">

@@ -97,7 +97,7 @@ export class Overview extends Part {
 }
 
 /**
- * Who needs a restart, and for which properties.
+ * Which instances need a restart, and for which properties.
  *
  * @param {string} application
  * @param {import('./applications.js').Build} build

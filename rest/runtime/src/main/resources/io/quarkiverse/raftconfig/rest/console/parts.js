@@ -68,9 +68,9 @@ function ago(instant, format = relative) {
 export function plan({ kind, value: text, masked, at, until }, deployed) {
     const begin = dateTime(at);
     const isRemoval = text === null && !masked;
-    const its = !isRemoval ? { value: text, masked } : kind === 'END' ? deployed : undefined;
-    return html`${its
-        ? html`${t(`plan.${kind}`, { at: begin })} ${value(its.value ?? null, its.masked)}`
+    const next = !isRemoval ? { value: text, masked } : kind === 'END' ? deployed : undefined;
+    return html`${next
+        ? html`${t(`plan.${kind}`, { at: begin })} ${value(next.value ?? null, next.masked)}`
         : t('planRemoves', { at: begin })}
     ${until ? t('planUntil', { until: dateTime(until) }) : nothing}`;
 }
@@ -208,10 +208,10 @@ function line(change) {
 
 /**
  * @param {Change['type']} type
- * @param {import('./properties-model.js').Planned} its
+ * @param {import('./properties-model.js').Planned} planned
  */
-function proposedPlan(type, its) {
-    return html`${t('planned')}: ${type === 'REMOVE' ? html`<del>${plan(its)}</del>` : plan(its)}`;
+function proposedPlan(type, planned) {
+    return html`${t('planned')}: ${type === 'REMOVE' ? html`<del>${plan(planned)}</del>` : plan(planned)}`;
 }
 
 /**
@@ -224,12 +224,12 @@ export function planList(events, max) {
     return list(events, max, planLine);
 }
 
-/** @param {PlanEvent} its */
-function planLine(its) {
-    const { name, event, reason: why } = its;
-    // The value that a plan has set is among the changes of its revision.
+/** @param {PlanEvent} item */
+function planLine(item) {
+    const { name, event, reason: why } = item;
+    // The value that a plan has set is among the changes of item revision.
     const text =
-        event === 'MADE' ? nothing : event === 'PLANNED' || event === 'RESUMED' ? plan(its) : html`<del>${plan(its)}</del>`;
+        event === 'MADE' ? nothing : event === 'PLANNED' || event === 'RESUMED' ? plan(item) : html`<del>${plan(item)}</del>`;
     return html`<li>
         <span class="sign" aria-hidden="true">◷</span>
         <a translate="no" href=${`#/properties/${encodeURIComponent(name)}`}>${name}</a>
@@ -240,9 +240,9 @@ function planLine(its) {
 
 /** @param {Change} change */
 function difference({ type, value: text, old, masked, deployed }) {
-    const its = deployed && { text: deployed.value ?? null, masked: deployed.masked };
-    const before = type === 'NEW' ? its : { text: old, masked };
-    const after = type === 'REMOVE' ? its : { text, masked };
+    const fallback = deployed && { text: deployed.value ?? null, masked: deployed.masked };
+    const before = type === 'NEW' ? fallback : { text: old, masked };
+    const after = type === 'REMOVE' ? fallback : { text, masked };
     if (before?.text && after?.text && !before.masked && !after.masked) {
         return compared(before.text, after.text);
     }

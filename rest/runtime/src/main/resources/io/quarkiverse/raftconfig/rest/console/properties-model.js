@@ -170,10 +170,10 @@ export class Properties {
         // A name can be there twice, if it is stored for several profiles.
         const unique = [...new Map(values.map((it) => [it.name, it])).values()];
         const shown = unique.filter((it) => it.masked || typeof it.value === 'string');
-        for (const [name, its] of Map.groupBy(byName(shown), (it) => indexed(it.name)[0])) {
-            const masked = its.some((it) => it.masked);
-            const value = masked ? null : its.map((it) => it.value).join(', ');
-            this.deployed.set(name, { ...its[0], name, value, masked });
+        for (const [name, elements] of Map.groupBy(byName(shown), (it) => indexed(it.name)[0])) {
+            const masked = elements.some((it) => it.masked);
+            const value = masked ? null : elements.map((it) => it.value).join(', ');
+            this.deployed.set(name, { ...elements[0], name, value, masked });
         }
         this.#all = null;
     }
@@ -248,7 +248,7 @@ export class Properties {
             const known = [this.#stored, listed, this.planned, this.dropped, this.proposed];
             const names = new Set(known.flatMap((it) => [...it.keys()]).filter((name) => !this.#isHidden(name)));
             const plain = Map.groupBy(names, (name) => profiled(name)[1]);
-            const list = byName([...plain].map(([name, its]) => this.#shown(name, its)));
+            const list = byName([...plain].map(([name, variants]) => this.#shown(name, variants)));
             this.#all = { list, byName: new Map(list.map((it) => [it.name, it])) };
         }
         return this.#all;

@@ -367,7 +367,7 @@ export class PropertiesPage extends Part {
         );
         // Other applications don't reveal their deployed values.
         const unset = choice.other ? 'notStored' : 'notSet';
-        const its = draft ?? other ?? stored;
+        const displayed = draft ?? other ?? stored;
         const missing = draft ? 'change.REMOVE' : session.may('read', name) ? unset : 'notVisible';
         const others = all.filter((it) => it.revision > 0 && (it !== stored || (other && !draft)));
         // The values of other profiles take the place of the time.
@@ -375,10 +375,10 @@ export class PropertiesPage extends Part {
         const changed = [stored.modifiedBy, time].filter(Boolean).join(', ');
         const origin = draft ? '' : other ? t('from', { source: sourceName(other.source ?? '') }) : changed;
         const isShared = choice.ownPrefix && (draft || stored.revision > 0);
-        const profile = draft || !other ? profiled(its.name)[0].slice(0, -1) || (isShared ? t('shared') : '') : '';
-        const text = its.masked
+        const profile = draft || !other ? profiled(displayed.name)[0].slice(0, -1) || (isShared ? t('shared') : '') : '';
+        const text = displayed.masked
             ? t('hidden')
-            : (its.value ?? t(missing)).slice(0, TEXT_MAX) + unit(properties.declarations(name), its.value);
+            : (displayed.value ?? t(missing)).slice(0, TEXT_MAX) + unit(properties.declarations(name), displayed.value);
         return html`${names.some((it) => properties.planned.has(it))
                 ? html`<span role="img" aria-label=${t('planned')} title=${t('planned')}>◷</span>`
                 : nothing}
@@ -388,7 +388,7 @@ export class PropertiesPage extends Part {
                 : nothing}
             ${names.some((it) => properties.proposed.has(it)) ? html`<span class="changed">${t('proposed')}</span>` : nothing}
             ${names.some((it) => drafts.all.has(it)) ? html`<span class="changed">${t('notSaved')}</span>` : nothing}
-            <span class=${text.length > SHORT_MAX ? 'text' : 'short text'} translate=${its.value === null ? 'yes' : 'no'}
+            <span class=${text.length > SHORT_MAX ? 'text' : 'short text'} translate=${displayed.value === null ? 'yes' : 'no'}
                 >${visible(text)}</span
             >
             ${others.length

@@ -88,8 +88,8 @@ async function useOn(api, node, { name, stored }) {
             return { node, old, storedAs, tried: !storedAs, others: [] };
         } else if (others.length === 0 && stored.revision > 0) {
             // The application does not declare the name, so only the stored property is known.
-            const its = (await read(stored.name)).properties.find((/** @type {any} */ it) => it.name === stored.name);
-            return { node, old, ...useOf(its) };
+            const property = (await read(stored.name)).properties.find((/** @type {any} */ it) => it.name === stored.name);
+            return { node, old, ...useOf(property) };
         }
         const withValues = others.filter((/** @type {Other} */ it) => it.source !== null);
         return { node, old, others: others.length > 1 ? withValues : others };
@@ -210,7 +210,7 @@ function used({ tried, rejected, isPinned, storedAs, others }, properties) {
     return others.length ? others.map(other) : html`<span class="muted">${t('noValue')}</span>`;
 }
 
-/** @param {Other} its */
+/** @param {Other} otherValue */
 function other({ name, value: text, masked, source }) {
     const [, index] = indexed(name);
     return source === null

@@ -58,7 +58,7 @@ export function hasHidden(text) {
 }
 
 /**
- * A text with a sign at each character that could not be seen. Who copies it gets the original.
+ * A text with a sign at each character that could not be seen. Copying it gives the original.
  *
  * @param {string} text
  * @param {keyof typeof FOUND} [what]

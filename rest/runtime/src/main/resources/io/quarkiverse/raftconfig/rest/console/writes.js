@@ -63,11 +63,11 @@ async function makeCompared(app, { compare, success, comment }, options, propose
         trial: skipsTrial ? 'none' : trial && DURATION,
         approval: skipsApproval ? 'none' : undefined,
     };
-    const its = { query, headers, body: Object.fromEntries(success.map(({ name, value }) => [name, value])) };
+    const patch = { query, headers, body: Object.fromEntries(success.map(({ name, value }) => [name, value])) };
     // The trial of a proposal begins when it is approved.
     const done =
         trial && !proposed
-            ? await followTrial(app.api, 'PATCH', 'properties', its, trial)
-            : await app.api.write('PATCH', 'properties', its);
+            ? await followTrial(app.api, 'PATCH', 'properties', patch, trial)
+            : await app.api.write('PATCH', 'properties', patch);
     return { ...done, succeeded: true };
 }

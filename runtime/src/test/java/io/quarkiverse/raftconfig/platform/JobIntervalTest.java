@@ -10,15 +10,15 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** When a job runs next after its interval has changed. All times are in seconds. */
-class RhythmTest {
+class JobIntervalTest {
 
     @Test
     void theFirstRunIsAtTheStartOrAfterItsDelayWhateverChanges() {
-        JobInterval rhythm = started(100, 60);
+        JobInterval jobInterval = started(100, 60);
 
-        assertThat(change(rhythm, 5, 20)).isEqualTo(100);
+        assertThat(change(jobInterval, 5, 20)).isEqualTo(100);
         // also if the scheduler is late
-        assertThat(change(rhythm, 3600, 101)).isEqualTo(100);
+        assertThat(change(jobInterval, 3600, 101)).isEqualTo(100);
     }
 
     @Test
@@ -42,9 +42,9 @@ class RhythmTest {
 
     @Test
     void changesInARowDoNotPutOffARun() {
-        JobInterval rhythm = ranAt(0, 10);
+        JobInterval jobInterval = ranAt(0, 10);
 
-        assertThat(LongStream.range(1, 10).map(now -> change(rhythm, 10 + now % 2, now))).allMatch(it -> it <= 11);
+        assertThat(LongStream.range(1, 10).map(now -> change(jobInterval, 10 + now % 2, now))).allMatch(it -> it <= 11);
     }
 
     @Test
@@ -60,19 +60,19 @@ class RhythmTest {
     }
 
     private static JobInterval started(long first, long interval) {
-        JobInterval rhythm = new JobInterval(Instant.ofEpochSecond(first));
-        rhythm.change(Duration.ofSeconds(interval), Instant.EPOCH);
-        return rhythm;
+        JobInterval jobInterval = new JobInterval(Instant.ofEpochSecond(first));
+        jobInterval.change(Duration.ofSeconds(interval), Instant.EPOCH);
+        return jobInterval;
     }
 
     private static JobInterval ranAt(long last, long interval) {
-        JobInterval rhythm = started(0, interval);
-        rhythm.ran(Instant.ofEpochSecond(last));
-        return rhythm;
+        JobInterval jobInterval = started(0, interval);
+        jobInterval.ran(Instant.ofEpochSecond(last));
+        return jobInterval;
     }
 
-    private static long change(JobInterval rhythm, long interval, long now) {
-        rhythm.change(Duration.ofSeconds(interval), Instant.ofEpochSecond(now));
-        return Objects.requireNonNull(rhythm.next()).getEpochSecond();
+    private static long change(JobInterval jobInterval, long interval, long now) {
+        jobInterval.change(Duration.ofSeconds(interval), Instant.ofEpochSecond(now));
+        return Objects.requireNonNull(jobInterval.next()).getEpochSecond();
     }
 }
