@@ -90,15 +90,15 @@ public final class Following {
         this.random = random;
         this.self = random.nextLong();
         this.dialAtMillis = settings.addresses().isEmpty() ? Long.MAX_VALUE : 0;
-        FeedStatus kept = serving.standing();
+        FeedStatus kept = serving.feedStatus();
         if (kept != null) {
             formerClusters.addAll(kept.formerClusters());
         }
     }
 
     /** The state that this node shows; null before the first. It changes in {@link #step} only. */
-    public @Nullable FeedStatus standing() {
-        return serving.standing();
+    public @Nullable FeedStatus feedStatus() {
+        return serving.feedStatus();
     }
 
     /** The application of this node has started. Announced at the next step. */
@@ -131,7 +131,7 @@ public final class Following {
             announce(now, source);
             sendUp(source, requests.toSend(now, false));
         }
-        FollowEffects effects = new FollowEffects(close, dial, send, requests.answers(now, standing()), wakeAtMillis());
+        FollowEffects effects = new FollowEffects(close, dial, send, requests.answers(now, feedStatus()), wakeAtMillis());
         close.clear();
         dial.clear();
         send.clear();
@@ -183,7 +183,7 @@ public final class Following {
 
     /** Whether this node has no state, or an earlier one of this cluster. */
     private boolean lacks(ClusterId cluster, long revision) {
-        FeedStatus status = standing();
+        FeedStatus status = feedStatus();
         return status == null || (status.cluster().equals(cluster) && status.state().revision() < revision);
     }
 
@@ -223,7 +223,7 @@ public final class Following {
     /** A node that starts first looks for a source with confirmed values: this one may only be cut off from the others. */
     private boolean acceptsAged(long now) {
         acceptsAgedAtMillis = Math.min(acceptsAgedAtMillis, now + Timing.START_MILLIS);
-        return source == null && (standing() != null || now >= acceptsAgedAtMillis);
+        return source == null && (feedStatus() != null || now >= acceptsAgedAtMillis);
     }
 
     private static boolean isAged(Frame.Alive alive) {
@@ -271,7 +271,7 @@ public final class Following {
 
     /** Why this node must not follow a source; null if it may. */
     private @Nullable Reason objection(long now, Frame.Alive alive) {
-        FeedStatus status = standing();
+        FeedStatus status = feedStatus();
         if (alive.path().contains(self) || alive.path().size() >= PATH_MAX) {
             return Reason.RING;
         } else if (isAged(alive) && !lacks(alive.cluster(), alive.revision())) {
@@ -289,13 +289,13 @@ public final class Following {
     }
 
     private boolean isBehind(Frame.Alive alive) {
-        FeedStatus status = standing();
+        FeedStatus status = feedStatus();
         return status != null && status.cluster().equals(alive.cluster()) && alive.revision() < status.state().revision();
     }
 
     private void onAlive(long now, Source upstream, Frame.Alive alive) {
         formerClusters.addAll(alive.formerClusters());
-        FeedStatus status = standing();
+        FeedStatus status = feedStatus();
         PublishedState state = status != null && status.cluster().equals(alive.cluster()) ? status.state() : null;
         if (upstream.take(now, alive, isBehind(alive))) {
             sendUp(upstream, List.of(new Frame.Resume(alive.cluster(), state == null ? null : ResumePoint.of(state))));
@@ -314,7 +314,7 @@ public final class Following {
     }
 
     private void onPart(long now, Source upstream, Frame.Part part) {
-        FeedStatus status = standing();
+        FeedStatus status = feedStatus();
         try {
             upstream.step.add(part.bytes().toArray());
             if (part.last()) {
@@ -371,7 +371,7 @@ public final class Following {
         referredTo.addAll(spare);
         spare = List.of();
         dialAtMillis = Math.min(dialAtMillis, now + random.nextLong(Timing.REDIAL_MILLIS));
-        FeedStatus status = standing();
+        FeedStatus status = feedStatus();
         if (status != null) {
             serving.publish(new FeedStatus(status.cluster(), status.state(), status.confirmedAtMillis(), path(List.of()),
                     List.copyOf(formerClusters)));
@@ -386,14 +386,14 @@ public final class Following {
     private void failed(long now) {
         candidate = null;
         long delayMillisMax = Math.min(settings.redialMillisMax(), Timing.REDIAL_MILLIS << Math.min(failures++, 10));
-        if (standing() == null) {
+        if (feedStatus() == null) {
             delayMillisMax = Math.min(delayMillisMax, Timing.START_REDIAL_MILLIS_MAX);
         }
         dialAtMillis = now + 1 + random.nextLong(delayMillisMax);
     }
 
     private void report(long now, Source upstream) {
-        FeedStatus status = standing();
+        FeedStatus status = feedStatus();
         long revision = status != null && status.cluster().equals(upstream.cluster) ? status.state().revision() : 0;
         SubtreeSummary below = serving.below().and(new SubtreeSummary(1, revision));
         long pauseMillis = below.equals(reported) ? Timing.ALIVE_MILLIS : Timing.REPORT_MILLIS_MIN;

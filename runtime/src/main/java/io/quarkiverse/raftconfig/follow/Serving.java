@@ -45,7 +45,7 @@ public final class Serving {
         status = now;
     }
 
-    public @Nullable FeedStatus standing() {
+    public @Nullable FeedStatus feedStatus() {
         return status;
     }
 

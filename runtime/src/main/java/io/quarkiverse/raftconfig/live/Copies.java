@@ -71,7 +71,7 @@ final class Copies {
         running.reads().onRead(name -> {
             String place = lookedUp.containsKey(name) ? lookedUp.get(name) : allReads && areMade() ? place() : null;
             if (place != null && !running.keepers().hasRead(name) && !isCreatingProxy()) {
-                running.keepers().addRead(name, copy(place, name::equals, running.state().get().imagined(), running));
+                running.keepers().addRead(name, copy(place, name::equals, running.state().get().hypothetical(), running));
             }
         });
     }

@@ -273,7 +273,7 @@ public final class RaftNode implements Node, Cluster {
         } else if (frame instanceof Frame.Census) {
             return applications.census().thenApply(FrameCodec::encode);
         } else if (frame instanceof Frame.Try request) {
-            return CompletableFuture.completedFuture(FrameCodec.encode(participant.heard(request, followers)));
+            return CompletableFuture.completedFuture(FrameCodec.encode(participant.onTry(request, followers)));
         } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Await await) {
             reply = followers.await(await.revision(), Question.Await.shorter(ask.timeoutMillis()));
         } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {

@@ -49,8 +49,8 @@ record LocalApplication(Build build, PropertyUses uses, InquiryAnswers answers, 
     }
 
     @Override
-    public CompletionStage<HealthSample> look(long now, Phase phase) {
-        return monitor == null ? Application.super.look(now, phase) : monitor.look(now, phase);
+    public CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
+        return monitor == null ? Application.super.sampleHealth(now, phase) : monitor.sampleHealth(now, phase);
     }
 
     @Override

@@ -59,7 +59,7 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
         SeenReads seen = booting.reads().reads();
         Readers readers = new Readers(schema, config, booting.source(), seen, Running::extensions);
         Keepers keepers = new Keepers(schema, seen, readers, configured.parts(),
-                new Keepers.Start(booting.attempt().first().imagined(), booting.earlyClasses(),
+                new Keepers.Start(booting.attempt().first().hypothetical(), booting.earlyClasses(),
                         config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames()));
         PropertyUses uses = new PropertyUses(schema, seen, readers, names, configured.profiles(), configured.parts(), keepers);
         HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, booting.source(), booting.reads(),

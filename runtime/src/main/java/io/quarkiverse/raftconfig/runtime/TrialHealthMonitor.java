@@ -36,8 +36,8 @@ final class TrialHealthMonitor {
         this.always = List.of(new OfLiveValues(values));
     }
 
-    /** See {@link io.quarkiverse.raftconfig.node.trial.Application#look}. */
-    CompletionStage<HealthSample> look(long now, Phase phase) {
+    /** See {@link io.quarkiverse.raftconfig.node.trial.Application#sampleHealth}. */
+    CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
         try {
             return CompletableFuture.supplyAsync(() -> judge(now, phase), thread)
                     .completeOnTimeout(hangs(now), LOOK_SECONDS_MAX, TimeUnit.SECONDS);

@@ -66,7 +66,7 @@ public final class HeldValues {
     }
 
     private ApplicationState withHeldNames(SeenState newest) {
-        HypotheticalState now = newest.imagined();
+        HypotheticalState now = newest.hypothetical();
         Set<String> changed = now.differences(Stream.concat(Stream.of(atStart()), keepers.copies().map(Copy::stored)));
         if (!changed.isEmpty()) {
             uses.readers();

@@ -87,7 +87,7 @@ public final class OldValues {
     public synchronized void changed(SeenState now) {
         SeenState before = last;
         if (before != null && !missing.isEmpty()) {
-            noteCreated(before::imagined);
+            noteCreated(before::hypothetical);
             last = missing.isEmpty() ? null : now;
         }
     }
@@ -96,7 +96,7 @@ public final class OldValues {
     private synchronized void noteCreatedSinceLastChange() {
         SeenState before = last;
         if (before != null) {
-            noteCreated(before::imagined);
+            noteCreated(before::hypothetical);
         }
     }
 

@@ -42,7 +42,7 @@ public final class Inputs {
     /** Calls {@code work} on this thread while the configuration shows {@code state}. Also records if it fails. */
     public <T> T record(SeenState state, Supplier<T> work) {
         ApplicationState shown = view.apply(state);
-        recorded = shown instanceof HypotheticalState hypothetical ? hypothetical : state.imagined();
+        recorded = shown instanceof HypotheticalState hypothetical ? hypothetical : state.hypothetical();
         return source.recording(new Reading(shown, null, this), work);
     }
 

@@ -47,7 +47,7 @@ public final class SeenState implements ApplicationState {
     }
 
     /** The same properties, to keep or to check: without the history. */
-    public HypotheticalState imagined() {
+    public HypotheticalState hypothetical() {
         return tried == null ? committed.after(List.of()) : tried;
     }
 

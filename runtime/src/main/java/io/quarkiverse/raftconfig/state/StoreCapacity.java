@@ -22,12 +22,12 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
 public final class StoreCapacity {
 
     private final StoreLimits limits;
-    private final Map<String, UnderWay> inProgress = new HashMap<>();
+    private final Map<String, InProgress> inProgress = new HashMap<>();
     private long claimedProperties;
     private long claimedBytes;
 
     /** The writes in progress for one name. */
-    private static final class UnderWay {
+    private static final class InProgress {
         int changes;
         int removals;
         long leastPutBytes = Long.MAX_VALUE;
@@ -99,7 +99,7 @@ public final class StoreCapacity {
 
     private void claimNames(Map<String, Long> way, Claim claim) {
         way.forEach((name, after) -> {
-            UnderWay pending = inProgress.computeIfAbsent(name, same -> new UnderWay());
+            InProgress pending = inProgress.computeIfAbsent(name, same -> new InProgress());
             pending.changes++;
             pending.mostPutBytes = Math.max(pending.mostPutBytes, after);
             if (after == 0) {
@@ -146,7 +146,7 @@ public final class StoreCapacity {
         for (var change : way.entrySet()) {
             Property now = state.find(change.getKey());
             long before = PublishedState.sizeBytes(now);
-            UnderWay pending = inProgress.get(change.getKey());
+            InProgress pending = inProgress.get(change.getKey());
             long least = pending == null ? before : pending.leastBytes(before);
             long after = change.getValue();
             if (command instanceof Rollback && pending != null) {
@@ -184,7 +184,7 @@ public final class StoreCapacity {
     /** It may change the names that differ now, and those with writes in progress. */
     private List<Map<String, Long>> ways(Rollback rollback, PublishedState state) {
         Map<String, Long> way = new HashMap<>();
-        Map<String, UnderWay> written = new HashMap<>(inProgress);
+        Map<String, InProgress> written = new HashMap<>(inProgress);
         written.keySet().removeIf(name -> !name.startsWith(rollback.prefix()));
         if (rollback.toRevision() > state.revision()) {
             // That revision is itself still in progress: any of its possible values counts.

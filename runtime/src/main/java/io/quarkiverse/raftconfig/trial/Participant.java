@@ -48,7 +48,7 @@ public final class Participant {
      *
      * @param below the connections to all nodes below, in the order in which they are to be asked. A number is never used again
      */
-    public Reaction heard(long now, Frame.Try request, List<Long> below) {
+    public Reaction onTry(long now, Frame.Try request, List<Long> below) {
         timePassed(now);
         Branch branch = present;
         if (request.step() == Step.OVER) {
@@ -98,7 +98,7 @@ public final class Participant {
     }
 
     /** The application of this node has looked at itself. */
-    public void looked(long now, HealthSample sample) {
+    public void onSample(long now, HealthSample sample) {
         if (present != null) {
             present.sampled(now, sample);
         }

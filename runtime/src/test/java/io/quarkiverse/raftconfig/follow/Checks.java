@@ -52,11 +52,11 @@ final class Checks {
     /** A follower notices soon that nobody confirms the state of its source any more. It only stays to get a later state. */
     void leavesWhoIsCutOff(Follower follower) {
         Node source = follower.source();
-        FeedStatus remote = source == null || !follower.hearsSource() ? null : source.serving.standing();
+        FeedStatus remote = source == null || !follower.hearsSource() ? null : source.serving.feedStatus();
         if (remote == null || tree.now() - remote.confirmedAtMillis() < Timing.AGE_MILLIS_MAX + 3_000) {
             return;
         }
-        FeedStatus local = follower.standing();
+        FeedStatus local = follower.feedStatus();
         require(local == null
                 || (local.cluster().equals(remote.cluster()) && local.state().revision() < remote.state().revision()),
                 "a follower stays with a source that is cut off", follower);
@@ -64,14 +64,14 @@ final class Checks {
 
     /** A follower writes, and looks at the result when it has the answer. */
     void write(Follower follower) {
-        FeedStatus begun = follower.standing();
+        FeedStatus begun = follower.feedStatus();
         if (begun != null) {
             String name = "write." + ++lastWrite;
             Transaction change = new Transaction("bob", null, null, List.of(new Change(name, "1", Expectation.none()),
                     new Change("write." + (lastWrite - 20), null, Expectation.none())));
             InSession write = new InSession(lastWrite, 1, begun.state().lastApplied(), change);
             follower.ask(new Question.Write(begun.cluster(), Bytes.wrap(CommandCodec.encode(write))), reply -> {
-                FeedStatus now = follower.standing();
+                FeedStatus now = follower.feedStatus();
                 if (reply instanceof Reply.Written written && now != null) {
                     tree.count("writes");
                     acknowledge(written.place());
@@ -96,7 +96,7 @@ final class Checks {
         // Every other one is for a dry run.
         Bytes dryRun = tree.counts.getOrDefault("reads", 0L) % 2 == 0 ? null : Bytes.wrap(new byte[] { 1 });
         follower.ask(new Question.Read(dryRun), reply -> {
-            FeedStatus now = follower.standing();
+            FeedStatus now = follower.feedStatus();
             if (reply instanceof Reply.ReadAt && now != null) {
                 tree.count("reads");
                 require(!now.cluster().equals(cluster) || now.state().revision() >= acknowledged,
@@ -149,7 +149,7 @@ final class Checks {
     private long lost() {
         Truth.Cluster living = tree.truth.living();
         return tree.followers.stream().filter(follower -> {
-            FeedStatus now = follower.standing();
+            FeedStatus now = follower.feedStatus();
             List<Node> path = follower.path();
             return now == null || !now.has(new Place(living.id, living.newest().revision()))
                     || !(path.get(path.size() - 1) instanceof Member);

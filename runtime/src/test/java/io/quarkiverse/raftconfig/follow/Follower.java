@@ -51,15 +51,15 @@ final class Follower extends Node {
     }
 
     @Nullable
-    FeedStatus standing() {
-        return serving.standing();
+    FeedStatus feedStatus() {
+        return serving.feedStatus();
     }
 
     void step(FollowInput input) {
         if (!isUp) {
             return;
         }
-        FeedStatus before = standing();
+        FeedStatus before = feedStatus();
         FollowEffects effects = following.step(tree.now(), input);
         for (FollowEffects.Close close : effects.close()) {
             tree.count(close.reason() == Reason.RING ? "rings broken" : close.reason().name());
@@ -75,7 +75,7 @@ final class Follower extends Node {
                 link.sendUp(send.frame());
             }
         }
-        FeedStatus after = standing();
+        FeedStatus after = feedStatus();
         if (after != null && !after.equals(before)) {
             shown(before, after);
             drain();
@@ -130,7 +130,7 @@ final class Follower extends Node {
 
     @Override
     void receivedFromAbove(Link link, Frame frame) {
-        FeedStatus ownStatus = standing();
+        FeedStatus ownStatus = feedStatus();
         if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
             Consumer<Reply> asker = reply -> link.sendUp(new Frame.Answer(ask.id(), reply));
             if (check.build().equals(build)) {

@@ -41,22 +41,22 @@ class FollowingRulesTest {
         step(received(1, wholeState()));
 
         // then it shows the state
-        assertThat(standing().cluster()).isEqualTo(OURS);
-        assertThat(standing().state().revision()).isEqualTo(1);
+        assertThat(feedStatus().cluster()).isEqualTo(OURS);
+        assertThat(feedStatus().state().revision()).isEqualTo(1);
     }
 
     @Test
     void leavesASourceThatFollowsIt() {
         // given a follower
         follow(OURS);
-        long self = standing().path().get(0);
+        long self = feedStatus().path().get(0);
 
         // when it turns out that its source gets the state from the follower itself
         FollowEffects effects = step(received(1, new Frame.Alive(OURS, 1, hash(), 1, 0, List.of(7L, self), List.of())));
 
         // then it leaves
         assertThat(effects.close()).containsExactly(new FollowEffects.Close(1, Reason.RING));
-        assertThat(standing().path()).containsExactly(self);
+        assertThat(feedStatus().path()).containsExactly(self);
     }
 
     @Test
@@ -71,7 +71,7 @@ class FollowingRulesTest {
         assertThat(step(received(1, alive(OURS, 10_500))).close()).containsExactly(new FollowEffects.Close(1, Reason.AGED));
 
         // then it keeps the state, and looks for another source
-        assertThat(standing().state().revision()).isEqualTo(1);
+        assertThat(feedStatus().state().revision()).isEqualTo(1);
         now += 1_000;
         assertThat(step(NOTHING).dial()).hasSize(1);
     }
@@ -93,8 +93,8 @@ class FollowingRulesTest {
         // and when it has the state, then it knows its age, and goes on looking
         assertThat(step(received(lastDialled, wholeState())).close()).extracting(FollowEffects.Close::reason)
                 .containsExactly(Reason.AGED);
-        assertThat(standing().state().revision()).isEqualTo(1);
-        assertThat(now - standing().confirmedAtMillis()).isEqualTo(60_000);
+        assertThat(feedStatus().state().revision()).isEqualTo(1);
+        assertThat(now - feedStatus().confirmedAtMillis()).isEqualTo(60_000);
         assertThat(meet(aged).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
     }
 
@@ -110,7 +110,7 @@ class FollowingRulesTest {
         assertThat(meet(alive(OTHER, 30_000)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
         assertThat(meet(alive(OURS, 30_000)).close()).isEmpty();
         step(received(lastDialled, wholeState()));
-        assertThat(standing().state().revision()).isEqualTo(2);
+        assertThat(feedStatus().state().revision()).isEqualTo(2);
     }
 
     @Test
@@ -143,8 +143,8 @@ class FollowingRulesTest {
 
         // and when it has the state of the other cluster, then it never returns
         step(received(lastDialled, wholeState()));
-        assertThat(standing().cluster()).isEqualTo(OTHER);
-        assertThat(standing().state().repairs()).isEqualTo(1);
+        assertThat(feedStatus().cluster()).isEqualTo(OTHER);
+        assertThat(feedStatus().state().repairs()).isEqualTo(1);
         step(new FollowInput.Closed(lastDialled));
         now += 10 * Timing.AGE_MILLIS_MAX;
         assertThat(meet(alive(OURS, 0)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.FORMER_CLUSTER);
@@ -168,7 +168,7 @@ class FollowingRulesTest {
         // then it changes, though its own cluster is alive
         assertThat(meet(other).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.REPLACED);
         step(received(lastDialled, wholeState()));
-        assertThat(standing().cluster()).isEqualTo(OTHER);
+        assertThat(feedStatus().cluster()).isEqualTo(OTHER);
     }
 
     @Test
@@ -270,7 +270,7 @@ class FollowingRulesTest {
         source.publish();
     }
 
-    private FeedStatus standing() {
-        return Objects.requireNonNull(following.standing());
+    private FeedStatus feedStatus() {
+        return Objects.requireNonNull(following.feedStatus());
     }
 }

@@ -153,7 +153,7 @@ class TrialsOfMembersTest {
         }
 
         @Override
-        public CompletionStage<HealthSample> look(long now, Phase phase) {
+        public CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
             return CompletableFuture.completedFuture(new HealthSample(now,
                     (tries && isBad) || (phase != Phase.BEFORE && isEverywhere) ? "fails requests" : null, "test", !isIdle));
         }

@@ -176,7 +176,7 @@ class TrialsOfFollowersTest {
         }
 
         @Override
-        public CompletionStage<HealthSample> look(long now, Phase phase) {
+        public CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
             return CompletableFuture
                     .completedFuture(
                             new HealthSample(now, isBad && tries && name.equals("orders") ? "fails requests" : null, "test",

@@ -90,7 +90,7 @@ class TrialsOfNodesTest {
         }
 
         @Override
-        public CompletionStage<HealthSample> look(long now, Phase phase) {
+        public CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
             return CompletableFuture.completedFuture(new HealthSample(now, null, "test", true));
         }
     }

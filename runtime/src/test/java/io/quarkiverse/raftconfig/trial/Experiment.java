@@ -98,7 +98,7 @@ final class Experiment {
         } else if (world.random.nextInt(500) == 0 && !isWriting) {
             end("taken back", 0);
         } else {
-            node.heard(next, true);
+            node.onTry(next, true);
             if (verdict != null && !isWriting) {
                 isWriting = true;
                 // The leader may be another one by then.
@@ -141,7 +141,7 @@ final class Experiment {
     private void end(String how, long written) {
         world.count(how);
         endedAtMillis = world.now();
-        node.heard(conductor.over(written, how), true);
+        node.onTry(conductor.over(written, how), true);
     }
 
     /** A process begins to use the value. */

@@ -130,19 +130,19 @@ final class Instance {
         participant.timePassed(world.now());
         follow();
         if (participant.isInTrial()) {
-            look();
+            sampleHealth();
         }
         run(1_000, this::tick);
     }
 
-    private void look() {
+    private void sampleHealth() {
         long began = world.now();
         Experiment experiment = tries;
         boolean isBad = experiment != null && experiment.isBadFor(this);
         if (experiment != null && isBad && experiment.nature == Experiment.Nature.HANGS) {
-            run(3_000, () -> participant.looked(world.now(), new HealthSample(began, "does not answer", "test", false)));
+            run(3_000, () -> participant.onSample(world.now(), new HealthSample(began, "does not answer", "test", false)));
         } else {
-            participant.looked(began,
+            participant.onSample(began,
                     new HealthSample(began, !isReady ? "is not ready" : isBad ? "fails requests" : null, "test",
                             experiment != null && !experiment.isIdle));
         }
@@ -163,11 +163,11 @@ final class Instance {
     }
 
     /** A sign from above, or from the conductor on this node. */
-    Frame.Tried heard(Frame.Try frame, boolean isConductor) {
+    Frame.Tried onTry(Frame.Try frame, boolean isConductor) {
         SortedMap<Long, Instance> below = below(isConductor);
-        Participant.Reaction reaction = participant.heard(world.now(), frame, new ArrayList<>(below.keySet()));
+        Participant.Reaction reaction = participant.onTry(world.now(), frame, new ArrayList<>(below.keySet()));
         if (frame.step() == Frame.Step.CALL) {
-            look();
+            sampleHealth();
         }
         if (frame.step() != Frame.Step.OVER || frame.revision() == 0) {
             follow();
@@ -181,7 +181,7 @@ final class Instance {
         // Only requests between members can overtake each other.
         long at = world.now() + delayMillis();
         lastArrivalMillis = source == null ? at : Math.max(at, lastArrivalMillis);
-        run(lastArrivalMillis - world.now(), () -> answer.accept(heard(frame, false)));
+        run(lastArrivalMillis - world.now(), () -> answer.accept(onTry(frame, false)));
     }
 
     /** Lets the application use what it has to try now. */

@@ -132,7 +132,7 @@ public final class WiredNode {
         LiveParts parts = new LiveParts(shown::now, loop::execute,
                 new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY));
         Keepers keepers = new Keepers(schema, reads.reads(), readers, parts,
-                new Keepers.Start(shown.now().imagined(), Set.of(), false));
+                new Keepers.Start(shown.now().hypothetical(), Set.of(), false));
         PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, profiles, parts, keepers);
         HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN,
                 application);
@@ -285,7 +285,7 @@ public final class WiredNode {
         }
 
         @Override
-        public CompletionStage<HealthSample> look(long now, Phase phase) {
+        public CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
             boolean isWell = schema.declarations().stream().map(Declaration::name).allMatch(name -> config
                     .getOptionalValue(name, String.class).map(it -> values.problems(name, it).isEmpty()).orElse(true));
             return CompletableFuture

@@ -170,7 +170,7 @@ public final class FollowerNode implements Node {
         }
         FollowEffects effects = current.step(loop.nowMillis(), input);
         sources.carryOut(effects);
-        FeedStatus now = current.standing();
+        FeedStatus now = current.feedStatus();
         if (now != null) {
             show(now);
         }
@@ -187,7 +187,7 @@ public final class FollowerNode implements Node {
     private void asked(FeedLink source, Frame frame) {
         if (frame instanceof Frame.Try request && following != null) {
             following.stay(loop.nowMillis());
-            Packets.of(participant.heard(request, server)).forEach(source::send);
+            Packets.of(participant.onTry(request, server)).forEach(source::send);
         } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
             Application current = application;
             CompletionStage<Reply> reply = current != null && current.build().equals(check.build())

@@ -53,7 +53,7 @@ public interface Application {
      *
      * @param now when it begins
      */
-    default CompletionStage<HealthSample> look(long now, Phase phase) {
+    default CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
         return CompletableFuture.completedFuture(new HealthSample(now, "can't try values", "", false));
     }
 

@@ -112,7 +112,7 @@ public final class ConductedTrial {
     private synchronized void end(long written, String why) {
         if (!isOver) {
             isOver = true;
-            participant.heard(conductor.over(written, why), below);
+            participant.onTry(conductor.over(written, why), below);
         }
     }
 
@@ -140,7 +140,7 @@ public final class ConductedTrial {
             values.progress().accept(new Progress(before, tally));
         }
         if (now == null || now.isAgreed()) {
-            participant.heard(next, below);
+            participant.onTry(next, below);
             loop.schedule(Conductor.BEAT_MILLIS, this::beat);
         } else {
             end(0, now.why());

@@ -59,7 +59,7 @@ public final class ParticipantHost {
     }
 
     /** Handles a frame from the parent node, and passes it on. Returns the answer. */
-    public Frame.Tried heard(Frame.Try request, Below below) {
+    public Frame.Tried onTry(Frame.Try request, Below below) {
         Participant.Reaction reaction;
         synchronized (this) {
             Participant present = participant;
@@ -67,7 +67,7 @@ public final class ParticipantHost {
                 return new Frame.Tried(request.trial(), request.step(), Tally.UNABLE);
             }
             long now = loop.nowMillis();
-            reaction = present.heard(now, request, below.links());
+            reaction = present.onTry(now, request, below.links());
             keptUntilMillis = request.step() == Step.OVER && request.revision() > 0 ? now + WRITTEN_MILLIS : 0;
             if (request.step() == Step.OVER) {
                 notes.ended(request);
@@ -131,13 +131,13 @@ public final class ParticipantHost {
     private void sampleHealth(Participant present, long now) {
         if (application != null && !isSampling) {
             isSampling = true;
-            application.look(now, present.phase()).whenComplete((sample, failure) -> sampled(present, failure == null ? sample
+            application.sampleHealth(now, present.phase()).whenComplete((sample, failure) -> sampled(present, failure == null ? sample
                     : new HealthSample(now, "can't look at itself: " + failure.getClass().getName(), "", false)));
         }
     }
 
     private synchronized void sampled(Participant present, HealthSample sample) {
         isSampling = false;
-        present.looked(loop.nowMillis(), sample);
+        present.onSample(loop.nowMillis(), sample);
     }
 }

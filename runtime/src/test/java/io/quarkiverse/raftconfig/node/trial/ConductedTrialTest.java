@@ -117,7 +117,7 @@ class ConductedTrialTest {
         }
 
         @Override
-        public CompletionStage<HealthSample> look(long now, Phase phase) {
+        public CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
             return CompletableFuture.completedFuture(new HealthSample(now, null, "nothing", false));
         }
     }

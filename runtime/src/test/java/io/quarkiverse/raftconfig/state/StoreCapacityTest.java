@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.state.Transaction.Change;
 import io.quarkiverse.raftconfig.state.Transaction.Compare;
 
 /** What may be appended, so that the state stays within its limits whatever becomes of what is under way. */
-class RoomTest {
+class StoreCapacityTest {
     private final ConfigState state = new ConfigState();
     private StoreCapacity capacity = new StoreCapacity(new StoreLimits(3, 1_000));
     private long index;
