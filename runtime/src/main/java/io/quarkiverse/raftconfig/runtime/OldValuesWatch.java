@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.source.StalePlace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +36,9 @@ final class OldValuesWatch {
 
     /** So that many writes cause one search. */
     private static final Duration AFTER_CHANGE = Duration.ofMillis(500);
-    /** Code may read a value again at any time, and the creation of a failed bean is repeated. */
+    /** A bean may fail at its first use, or recover, long after the last change. */
+    private static final Duration FAILURES_INTERVAL = Duration.ofSeconds(2);
+    /** Code may read a value again at any time. */
     private static final Duration WHILE_OUTDATED = Duration.ofSeconds(30);
 
     private final Running application;
@@ -44,6 +47,7 @@ final class OldValuesWatch {
     private final Executor workers;
     private final AtomicBoolean isDueSoon = new AtomicBoolean();
     private final AtomicBoolean isDueLater = new AtomicBoolean();
+    private volatile List<StalePlace> reportedFailures = List.of();
 
     OldValuesWatch(Running application, Executor workers) {
         this.application = application;
@@ -80,22 +84,37 @@ final class OldValuesWatch {
         }
     }
 
+    /** Only for a follower. It continues until the node stops. */
+    void pollFailures() {
+        onWorkerAfter(FAILURES_INTERVAL, () -> {
+            pollFailures();
+            if (!application.parts().stale().equals(reportedFailures)) {
+                report();
+            }
+        });
+    }
+
+    private void onWorkerAfter(Duration delay, Runnable task) {
+        Loop.unlessStopped(() -> running.later(delay, () -> Loop.unlessStopped(() -> workers.execute(task))));
+    }
+
     private void reportAfter(Duration delay, AtomicBoolean isDue) {
         if (isDue.compareAndSet(false, true)) {
-            Loop.unlessStopped(() -> running.later(delay, () -> Loop.unlessStopped(() -> workers.execute(() -> {
+            onWorkerAfter(delay, () -> {
                 isDue.set(false);
                 // Only then is it known whether a bean has failed.
                 Loop.unlessStopped(() -> {
                     var unused = application.parts().catchUp().whenCompleteAsync((done, failure) -> report(), workers);
                 });
-            }))));
+            });
         }
     }
 
     private synchronized void report() {
+        reportedFailures = application.parts().stale();
         Instances condition = application.condition();
         Loop.unlessStopped(() -> running.node().reportCondition(condition));
-        if (condition.outdated().instances() > 0 || !condition.failed().isEmpty()) {
+        if (condition.outdated().instances() > 0) {
             reportAfter(WHILE_OUTDATED, isDueLater);
         }
     }

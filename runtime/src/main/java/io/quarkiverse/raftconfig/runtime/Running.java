@@ -167,6 +167,9 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
             OldValuesWatch watch = new OldValuesWatch(this, workers);
             booting.afterEachChange(watch::changed);
             booting.node().onNotifier(() -> watch.changed(booting.view().now()));
+            if (booting.node().node().cluster() == null) {
+                watch.pollFailures();
+            }
         } else if (booting.node().node().cluster() == null) {
             // The application sees no changes, so one report is enough.
             Loop.unlessStopped(() -> booting.node().node().reportCondition(condition()));

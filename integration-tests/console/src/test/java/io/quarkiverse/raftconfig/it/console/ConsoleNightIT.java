@@ -154,6 +154,28 @@ class ConsoleNightIT {
     }
 
     @Test
+    void aBeanThatFailsAtItsFirstUseIsShownWithoutAnotherChange() {
+        // given an instance that has started with a bad value, and has reported the effect of a later change
+        STORE.put("bob", "%late.warehouse.zone", "Europe/Hamburg");
+        try (Replica late = STORE.follower("late", "late-1")) {
+            late.start();
+            late.awaitReady(Cluster.START_TIMEOUT);
+            late.get("/receipt");
+            STORE.put("bob", "%late.receipt.thanks", "Bye");
+            Visitor alice = STORE.visitor("alice").open("");
+            assertThat(alice.find(".restart", "late-1")).isVisible();
+            STORE.request("bob", "DELETE", "properties/%25late.receipt.thanks");
+            alice.sees(IN_ORDER);
+
+            // when a request creates the bean
+            Assertions.assertThat(late.get("/warehouse").status()).isEqualTo(500);
+
+            // then the first page shows the failure
+            alice.sees("Warehouse has failed on 1 of 1 instance");
+        }
+    }
+
+    @Test
     void anApplicationThatIsDownOrIgnoresTheStoreIsNotInOrder() {
         // given values of an application that does not run
         STORE.put("bob", "%returns.shop.discount-percent", "90");
