@@ -33,6 +33,13 @@ public record Verdicts(List<String> unchecked, List<String> partlyChecked, @Null
                 partlyChecked, byBuild);
     }
 
+    /** Applications that have not completed a {@code second} check of the same write count as partly checked. */
+    public Verdicts withGapsOf(Verdicts second) {
+        return second.byBuild == null ? this
+                : new Verdicts(unchecked, Stream.of(partlyChecked, second.partlyChecked, second.unchecked).flatMap(List::stream)
+                        .filter(application -> !unchecked.contains(application)).distinct().sorted().toList(), byBuild);
+    }
+
     /** Whether all applications have made all their checks. */
     public boolean areComplete() {
         return byBuild != null && unchecked.isEmpty() && partlyChecked.isEmpty();

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.write;
 
+import io.quarkiverse.raftconfig.node.trial.Checked;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -189,22 +190,24 @@ public final class Writer {
                 : ask(write, basis, attempt.deadline).thenAccept(verdicts -> {
                     attempt.judged(verdicts);
                     apply(attempt, basis, Rule.Stage.AFTER_VERDICTS);
-                }).thenAcceptBoth(startProblems(write, basis, attempt.deadline),
-                        (accepted, problems) -> attempt.startProblems = problems);
+                }).thenAcceptBoth(startProblems(write, basis, attempt.deadline), (accepted, start) -> {
+                    attempt.startProblems = start.violations();
+                    attempt.judged(attempt.verdicts.withGapsOf(start.verdicts()));
+                });
     }
 
     /** A return to an earlier state is allowed even if it prevents a start. Then the HTTP response has a warning. */
-    private CompletableFuture<List<Violation>> startProblems(Write write, Basis basis, Deadline deadline) {
+    private CompletableFuture<Checked> startProblems(Write write, Basis basis, Deadline deadline) {
         if (write.origin() != Write.Origin.HTTP || (write.kind() != Write.Kind.ROLLBACK && !Undo.restoresState(write, basis))) {
-            return CompletableFuture.completedFuture(List.of());
+            return CompletableFuture.completedFuture(Checked.BY_NOBODY);
         }
         CompletableFuture<Verdicts> ofOthers = calls.askingOthers(
                 () -> Inquiries.of(Inquiry.Topic.NEXT_START, write, basis, secrets.namesIn(write, basis)), false, true,
                 deadline);
         List<Violation> own = new StartAfterWrite(validator.values()).problems(write, basis);
         return ofOthers.handle((verdicts, failure) -> failure != null && failure.getCause() instanceof Refused refused
-                ? Stream.concat(own.stream(), refused.violations().stream()).toList()
-                : own);
+                ? new Checked(Stream.concat(own.stream(), refused.violations().stream()).toList(), Verdicts.NOT_ASKED)
+                : new Checked(own, failure == null ? verdicts : Verdicts.NOT_ASKED));
     }
 
     private CompletableFuture<Verdicts> ask(Write write, Basis basis, Deadline deadline) {

@@ -195,6 +195,10 @@ public final class WiredNode {
         return feed.open();
     }
 
+    public Node node() {
+        return node;
+    }
+
     public String id() {
         return node.status().identity().nodeId().value();
     }

@@ -1,5 +1,13 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
+import java.util.TreeMap;
+import io.quarkiverse.raftconfig.usage.Verdict;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.follow.Build;
+import io.quarkiverse.raftconfig.node.trial.Application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -20,6 +28,7 @@ import io.quarkiverse.raftconfig.schema.ValueType;
 /** The follower {@code orders} judges the writes that come in through a member of the shop. */
 class JudgedWritesTest {
     private static final String REGION = "%orders.region";
+    private static final Verdict COMPLETE = new Verdict(true, new TreeMap<>());
     private static final Declaration REQUIRED = new Declaration("region", ValueType.of(Integer.class), false, false, "orders",
             "region", false, null, List.of(), null, true, Set.of(Trait.INJECTED));
     private static final Declaration PIN = new Declaration("pin", ValueType.of(String.class), true, true, "orders", "pin",
@@ -57,6 +66,31 @@ class JudgedWritesTest {
 
         assertThat(response.at("/changes/0/type").asText()).isEqualTo("REMOVE");
         assertThat(response.at("/startProblems/0/message").asText()).contains("application orders", "orders#region");
+    }
+
+    @Test
+    void aRollbackNamesAnApplicationThatHasNotCheckedItsStart() {
+        // given an application that answers only the check of types
+        installation.json(member, put(REGION, "1"));
+        installation.startOrders(REQUIRED).node().runs(new Application() {
+            @Override
+            public Build build() {
+                return new Build("orders", "slow", List.of("orders"));
+            }
+
+            @Override
+            public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+                return inquiry.topic() == Inquiry.Topic.NEXT_START ? new CompletableFuture<>()
+                        : CompletableFuture.completedFuture(new Reply.Checked(List.of(), COMPLETE, null));
+            }
+        });
+        installation.time().passMillis(2_000);
+
+        // when a rollback removes what it needs
+        JsonNode response = installation.json(member, post("rollbacks", "{\"toRevision\": 0}"));
+
+        // then the response does not claim that it can start
+        assertThat(response.get("partlyChecked")).hasToString("[\"orders\"]");
     }
 
     @Test
