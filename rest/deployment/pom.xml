@@ -155,6 +155,7 @@
                                         <exclude>**/CsrfFilterTest.java</exclude>
                                         <exclude>**/IdentityProviderDownTest.java</exclude>
                                         <exclude>**/IdentityProviderTest.java</exclude>
+                                        <exclude>**/LoginNamesTest.java</exclude>
                                         <exclude>**/OnePersonTest.java</exclude>
                                         <exclude>**/OtherValuesTest.java</exclude>
                                         <exclude>**/RequiredTrialsTest.java</exclude>

@@ -1,5 +1,18 @@
 package io.quarkiverse.raftconfig.rest;
 
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.ForbiddenException;
+import jakarta.ws.rs.Priorities;
+import jakarta.annotation.Priority;
+import jakarta.ws.rs.ext.Provider;
+import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
+import io.quarkus.security.identity.request.TokenAuthenticationRequest;
+import io.quarkus.security.identity.IdentityProvider;
+import io.quarkus.security.identity.IdentityProviderManager;
+import io.vertx.ext.web.RoutingContext;
+import io.quarkus.vertx.http.runtime.security.ChallengeData;
+import io.quarkus.vertx.http.runtime.security.HttpAuthenticationMechanism;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +44,8 @@ class LoginNamesTest {
     static final QuarkusUnitTest APPLICATION = Logins
             .required(new QuarkusUnitTest(), Map.of("ann", "raft-config-write", "root", "raft-config-admin"))
             .withApplicationRoot(
-                    jar -> jar.addClasses(Logins.class, Login.class, Directory.class, Settings.class, Settings.Users.class))
+                    jar -> jar.addClasses(Logins.class, Login.class, Directory.class, Settings.class, Settings.Users.class,
+                            Mechanism.class, Tokens.class, Filter.class, Accounts.class))
             .overrideConfigKey("login.realm", "${company.name:acme}")
             .overrideConfigKey("quarkus.raft-config.names.protected", "!login.greeting,!camel.*");
 
@@ -82,9 +96,63 @@ class LoginNamesTest {
         }
     }
 
+    @ApplicationScoped
+    public static class Mechanism implements HttpAuthenticationMechanism {
+        @ConfigProperty(name = "mechanism.header", defaultValue = "X-User")
+        String header;
+
+        @Override
+        public Uni<SecurityIdentity> authenticate(RoutingContext context, IdentityProviderManager providers) {
+            return Uni.createFrom().nullItem();
+        }
+
+        @Override
+        public Uni<ChallengeData> getChallenge(RoutingContext context) {
+            return Uni.createFrom().nullItem();
+        }
+    }
+
+    @RegisterRestClient(configKey = "accounts")
+    public interface Accounts {
+    }
+
+    @ApplicationScoped
+    public static class Tokens implements IdentityProvider<TokenAuthenticationRequest> {
+        @ConfigProperty(name = "provider.issuer", defaultValue = "acme")
+        String issuer;
+
+        @Inject
+        Instance<Accounts> accounts;
+
+        @Override
+        public Class<TokenAuthenticationRequest> getRequestType() {
+            return TokenAuthenticationRequest.class;
+        }
+
+        @Override
+        public Uni<SecurityIdentity> authenticate(TokenAuthenticationRequest request, AuthenticationRequestContext context) {
+            return Uni.createFrom().nullItem();
+        }
+    }
+
+    @Provider
+    @Priority(Priorities.AUTHORIZATION)
+    public static class Filter implements ContainerRequestFilter {
+        @ConfigProperty(name = "filter.closed", defaultValue = "false")
+        Supplier<Boolean> closed;
+
+        @Override
+        public void filter(ContainerRequestContext request) {
+            if (closed.get()) {
+                throw new ForbiddenException();
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = { "login.admin-group", "%test.login.admin-group", "login.realm", "company.name", "login.closed",
-            "app.users.blocked", "app.users.blocked[0]", "kafka-streams.bootstrap.servers", "amqp-host" })
+            "app.users.blocked", "app.users.blocked[0]", "kafka-streams.bootstrap.servers", "amqp-host", "mechanism.header",
+            "provider.issuer", "filter.closed", "accounts/mp-rest/followRedirects" })
     void onlyAnAdministratorChanges(String name) {
         assertThat(put("ann", name)).isEqualTo(403);
         assertThat(put("root", name)).isEqualTo(201);
