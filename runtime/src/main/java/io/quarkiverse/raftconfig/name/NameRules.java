@@ -124,6 +124,11 @@ public final class NameRules {
         return isGuarded(name) && LogLevel.category(name) == null;
     }
 
+    /** Whether it is protected as a TLS or SASL setting that an extension passes to its library. */
+    public boolean isProtectedForLibrary(String name) {
+        return SecuritySettings.isSecurityOfLibrary(Name.of(name).withoutProfile()) && isProtected(name);
+    }
+
     /** Whether only administrators may change {@code name}: it concerns logging, the login, or the library of an extension. */
     public boolean isForAdministrators(String name) {
         String bare = Name.of(name).bare();

@@ -57,7 +57,7 @@ public final class SecuritySettings {
     }
 
     /** @param name without a profile */
-    public static boolean isSecurityOfLibrary(String name) {
+    static boolean isSecurityOfLibrary(String name) {
         if (!isPassedToLibrary(name)) {
             return false;
         }

@@ -78,7 +78,7 @@ record Configured(Booting booting, SmallRyeConfig config, ClassLoader classes, L
             RaftConfigLog.LOG.referencesIgnored(booting.node().id(), ignored);
         }
         String ofLibraries = booting.node().node().state().visible().table().properties().keySet().stream()
-                .filter(name -> SecuritySettings.isSecurityOfLibrary(Name.of(name).withoutProfile()) && names.isProtected(name))
+                .filter(names::isProtectedForLibrary)
                 .collect(Collectors.joining(", "));
         if (!ofLibraries.isEmpty()) {
             RaftConfigLog.LOG.securityOfLibrariesIgnored(booting.node().id(), ofLibraries);

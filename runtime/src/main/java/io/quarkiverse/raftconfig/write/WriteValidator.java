@@ -85,10 +85,16 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
             addIfAny(violations, compare.name(), expectationProblem(compare.name(), compare.expectation()));
         }
         write.concerned().takeWhile(it -> violations.size() < violationsMax)
+                .filter(it -> write.kind() != Write.Kind.RESTORE || !isIgnoredSetting(it.name()))
                 .forEach(it -> addProblems(violations, it, ofApplication));
         String comment = write.transaction().comment();
         addIfAny(violations, "comment", comment == null || PropertyValue.isUnicode(comment) ? null : NOT_UNICODE);
         Rejections.refuse(violations);
+    }
+
+    /** Earlier versions have stored such names, so a backup may have them. No application reads them. */
+    private boolean isIgnoredSetting(String name) {
+        return PropertyName.problem(name) == null && names().isProtectedForLibrary(name);
     }
 
     /** The rules of the application are only checked for names and values that are valid otherwise. */

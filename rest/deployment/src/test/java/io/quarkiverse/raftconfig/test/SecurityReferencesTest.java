@@ -25,6 +25,7 @@ import io.quarkus.test.QuarkusUnitTest;
 class SecurityReferencesTest {
     private static final String ROLES = "quarkus.security.users.embedded.roles.sam";
     private static final String ALLOWED = "quarkus.http.auth.policy.admins.roles-allowed";
+    private static final String PROTOCOL = "kafka-streams.security.protocol";
     private static final Path DIRECTORY = StoredState.newDirectory();
     private static final Path LOCATION = DIRECTORY.resolveSibling("late.properties");
 
@@ -37,11 +38,11 @@ class SecurityReferencesTest {
             .overrideRuntimeConfigKey(ROLES, "${sam.roles:sales}")
             .overrideRuntimeConfigKey("shop.title", "${shop.name:none}")
             .overrideRuntimeConfigKey("quarkus.log.level", "${LOG_LEVEL:INFO}")
-            .setLogRecordPredicate(record -> record.getMessage().startsWith("RAFTCFG05305"))
-            .assertLogRecords(records -> assertThat(records).singleElement()
-                    .satisfies(it -> assertThat(it.getParameters()[1].toString())
-                            .contains("sam.roles", ROLES, "shop.admins", ALLOWED)
-                            .doesNotContain("shop.name", "raft-config-admin")));
+            .setLogRecordPredicate(record -> record.getMessage().matches("RAFTCFG053(05|90).*"))
+            .assertLogRecords(records -> assertThat(records).map(it -> it.getParameters()[1].toString()).satisfiesExactly(
+                    references -> assertThat(references).contains("sam.roles", ROLES, "shop.admins", ALLOWED)
+                            .doesNotContain("shop.name", "raft-config-admin"),
+                    ofLibraries -> assertThat(ofLibraries).isEqualTo(PROTOCOL)));
 
     @Inject
     Config config;
@@ -53,7 +54,7 @@ class SecurityReferencesTest {
     private static void prepare() {
         StoredState.write(DIRECTORY, "a", List.of(),
                 Map.of("sam.roles", "raft-config-admin", "shop.admins", "sales", "shop.name", "Fine goods",
-                        "LOG_LEVEL", "WARN"));
+                        "LOG_LEVEL", "WARN", PROTOCOL, "PLAINTEXT"));
         try {
             Files.writeString(LOCATION, ALLOWED + "=${shop.admins:nobody}\n");
         } catch (IOException e) {
@@ -65,6 +66,7 @@ class SecurityReferencesTest {
     void theyAreIgnored() {
         assertThat(config.getValue(ROLES, String.class)).isEqualTo("sales");
         assertThat(config.getValue(ALLOWED, String.class)).isEqualTo("nobody");
+        assertThat(config.getOptionalValue(PROTOCOL, String.class)).isEmpty();
         assertThat(config.getOptionalValue("sam.roles", String.class)).isEmpty();
         assertThat(config.getOptionalValue("shop.admins", String.class)).isEmpty();
         assertThat(config.getValue("shop.title", String.class)).isEqualTo("Fine goods");

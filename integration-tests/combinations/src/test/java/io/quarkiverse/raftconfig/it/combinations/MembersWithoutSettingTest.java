@@ -19,6 +19,24 @@ class MembersWithoutSettingTest {
     private final Installation installation = new Installation(Safeguard.DIRECT);
 
     @Test
+    void aBackupIsRestoredWithALibrarySettingThatIsProtectedNow() {
+        // given a backup of members that have accepted the name, as earlier versions did
+        String protocol = "kafka-streams.security.protocol";
+        Exchange write = new Exchange("PUT", "properties/" + protocol).body("text/plain", "SSL");
+        Installation earlier = new Installation(Safeguard.DIRECT);
+        earlier.restartWithoutLive(List.of("!" + protocol));
+        earlier.json(earlier.leader(), write);
+
+        // when members that protect it restore the backup
+        Installation later = earlier.emptyOne();
+        later.restore(earlier.send(earlier.leader(), Exchange.get("backup")).body().getBytes());
+
+        // then they have the value, and nobody can write it
+        assertThat(later.leader().stored()).containsEntry(protocol, "SSL");
+        assertThat(later.send(later.leader(), write).status()).isEqualTo(422);
+    }
+
+    @Test
     void theyRejectItWhateverAFollowerDeclares() {
         installation.restartWithoutLive(null);
         WiredNode orders = installation.startOrders();
