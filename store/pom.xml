@@ -18,6 +18,24 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
     </properties>
 
+    <!-- The versions in the BOM of Quarkus have advisories: see SECURITY.md. Remove these when the BOM has newer ones. -->
+    <dependencyManagement>
+        <dependencies>
+            <dependency>
+                <groupId>com.fasterxml.jackson</groupId>
+                <artifactId>jackson-bom</artifactId>
+                <version>2.21.9</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>at.yawk.lz4</groupId>
+                <artifactId>lz4-java</artifactId>
+                <version>1.11.4</version>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
+
     <dependencies>
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
