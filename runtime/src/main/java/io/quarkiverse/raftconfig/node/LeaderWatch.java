@@ -18,17 +18,11 @@ final class LeaderWatch extends NodePart {
     private final Runnable onChange;
     private @Nullable NodeId lastLeader;
     private long lastLeaderTerm;
-    private boolean isRehearsal;
 
     LeaderWatch(HostParts parts, Notifier notifier, Runnable onChange) {
         super(parts);
         this.notifier = notifier;
         this.onChange = onChange;
-    }
-
-    /** From now on, nothing is logged: see {@link Rehearsal}. */
-    void rehearses() {
-        isRehearsal = true;
     }
 
     /** To be called with every step. Notifies if another node leads than at the last call, or the same in another term. */
@@ -39,9 +33,7 @@ final class LeaderWatch extends NodePart {
         if (Objects.equals(node, lastLeader) && (node == null || core.term() == lastLeaderTerm)) {
             return;
         }
-        if (!isRehearsal) {
-            log(node);
-        }
+        log(node);
         lastLeader = node;
         lastLeaderTerm = core.term();
         notifier.leaderChanged(node, core.term());

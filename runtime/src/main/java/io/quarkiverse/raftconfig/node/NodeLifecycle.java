@@ -151,11 +151,6 @@ final class NodeLifecycle {
         return snapshots.take(deadlineMillis);
     }
 
-    /** See {@link Rehearsal}. */
-    void rehearses() {
-        leaderWatch.rehearses();
-    }
-
     void begin() {
         membership.begin();
         PeerTransport.Listener peers = new PeerEvents(parts, inbox, founding, snapshots, requests, stopDelay,

@@ -9,9 +9,7 @@ import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.core.Role;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.name.Name;
 import io.quarkiverse.raftconfig.name.NameRules;
-import io.quarkiverse.raftconfig.name.SecuritySettings;
 import io.quarkiverse.raftconfig.schema.References;
 import io.quarkiverse.raftconfig.settings.PrefixNames;
 import io.quarkiverse.raftconfig.settings.SettingsReader;

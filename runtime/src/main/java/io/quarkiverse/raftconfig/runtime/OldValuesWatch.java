@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.source.StalePlace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +22,7 @@ import io.quarkiverse.raftconfig.follow.Instances;
 import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkiverse.raftconfig.ports.Loop;
 import io.quarkiverse.raftconfig.schema.OldValues;
+import io.quarkiverse.raftconfig.source.StalePlace;
 import io.quarkiverse.raftconfig.state.SeenState;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;

@@ -5,7 +5,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.node.Rehearsal;
 import io.quarkiverse.raftconfig.state.SeenState;
 
 /** Records whether the application has started with the values that it read, and explains a start that has failed. */
@@ -28,9 +27,6 @@ final class StartAttempt {
         long revision = first().revision();
         first = null;
         node.onFileThread(() -> node.lastStart().succeed(revision));
-        if (node.node().cluster() != null && node.status().voters() > 1) {
-            node.onFileThread(() -> Rehearsal.run(node.settings().node().raft()));
-        }
     }
 
     /** If the application ends before it has started, logs what to do in case a replicated value is the cause. */

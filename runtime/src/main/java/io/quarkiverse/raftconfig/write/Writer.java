@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.write;
 
-import io.quarkiverse.raftconfig.node.trial.Checked;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +24,7 @@ import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.node.call.CallingThread;
 import io.quarkiverse.raftconfig.node.call.Deadline;
 import io.quarkiverse.raftconfig.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.node.trial.Checked;
 import io.quarkiverse.raftconfig.state.Outcome;
 import io.quarkiverse.raftconfig.state.PublishedState;
 import io.quarkiverse.raftconfig.state.StampedCommand;

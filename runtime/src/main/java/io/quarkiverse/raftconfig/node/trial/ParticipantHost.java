@@ -131,8 +131,9 @@ public final class ParticipantHost {
     private void sampleHealth(Participant present, long now) {
         if (application != null && !isSampling) {
             isSampling = true;
-            application.sampleHealth(now, present.phase()).whenComplete((sample, failure) -> sampled(present, failure == null ? sample
-                    : new HealthSample(now, "can't look at itself: " + failure.getClass().getName(), "", false)));
+            application.sampleHealth(now, present.phase())
+                    .whenComplete((sample, failure) -> sampled(present, failure == null ? sample
+                            : new HealthSample(now, "can't look at itself: " + failure.getClass().getName(), "", false)));
         }
     }
 

@@ -1,17 +1,12 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import java.util.TreeMap;
-import io.quarkiverse.raftconfig.usage.Verdict;
-import io.quarkiverse.raftconfig.follow.Inquiry;
-import io.quarkiverse.raftconfig.follow.Reply;
-import io.quarkiverse.raftconfig.follow.Build;
-import io.quarkiverse.raftconfig.node.trial.Application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,11 +14,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import io.quarkiverse.raftconfig.follow.Build;
+import io.quarkiverse.raftconfig.follow.Inquiry;
+import io.quarkiverse.raftconfig.follow.Reply;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+import io.quarkiverse.raftconfig.node.trial.Application;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
 import io.quarkiverse.raftconfig.schema.Declaration;
 import io.quarkiverse.raftconfig.schema.Trait;
 import io.quarkiverse.raftconfig.schema.ValueType;
+import io.quarkiverse.raftconfig.usage.Verdict;
 
 /** The follower {@code orders} judges the writes that come in through a member of the shop. */
 class JudgedWritesTest {
