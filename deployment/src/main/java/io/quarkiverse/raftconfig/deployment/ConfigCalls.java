@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import java.util.function.Function;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -88,7 +89,7 @@ final class ConfigCalls {
     }
 
     Reach reachOf(Stream<MethodInfo> code) {
-        Set<Method> called = reachedFrom(code.map(Method::of));
+        Set<Method> called = reachedFrom(code.map(Method::of), method -> Stream.concat(calledBy(method), callbacks(method)));
         boolean readsByName = called.stream().anyMatch(method -> CONFIGS.contains(method.owner));
         return new Reach(
                 called.stream().map(method -> method.owner.replace('/', '.') + "#" + method.name + "()")
@@ -99,14 +100,20 @@ final class ConfigCalls {
 
     /** @param names of methods of the configuration */
     private boolean reaches(Stream<Method> callers, Set<String> names) {
-        return reachedFrom(callers).stream().anyMatch(method -> CONFIGS.contains(method.owner) && names.contains(method.name));
+        return reachedFrom(callers, this::calledBy).stream().anyMatch(method -> CONFIGS.contains(method.owner) && names.contains(method.name));
     }
 
-    private Set<Method> reachedFrom(Stream<Method> callers) {
+    /** A library may call any method of an object that the application creates, such as an anonymous supplier. */
+    private Stream<Method> callbacks(Method method) {
+        ClassInfo type = method.name.equals("<init>") ? index.getClassByName(method.owner.replace('/', '.')) : null;
+        return type == null || BeanClasses.isLibrary(type) ? Stream.empty() : type.methods().stream().map(Method::of);
+    }
+
+    private static Set<Method> reachedFrom(Stream<Method> callers, Function<Method, Stream<Method>> next) {
         Deque<Method> open = new ArrayDeque<>(callers.toList());
         Set<Method> seen = new HashSet<>(open);
         while (!open.isEmpty()) {
-            calledBy(open.pop()).filter(seen::add).forEach(open::add);
+            next.apply(open.pop()).filter(seen::add).forEach(open::add);
         }
         return seen;
     }

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import org.jboss.jandex.MethodInfo;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -32,8 +33,8 @@ record LoginNames(IndexView index, Collection<BeanInfo> beans, List<Declaration>
             "io.smallrye.jwt.auth.principal.JWTCallerPrincipalFactory", "org.jose4j.jwt.consumer.Validator");
     /** Their observers configure the security in code. */
     private static final Set<String> EVENTS = Set.of("io.quarkus.vertx.http.security.HttpSecurity", "io.quarkus.oidc.Oidc");
-    /** {@code Priorities.AUTHENTICATION} and {@code AUTHORIZATION} of Jakarta REST. */
-    private static final Set<Integer> PRIORITIES = Set.of(1000, 2000);
+    /** {@code Priorities.HEADER_DECORATOR} of Jakarta REST. Filters of authentication and authorization have lower ones. */
+    private static final int PRIORITY_AFTER_LOGIN = 3000;
     private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]*(\\.[\\w-]+)+|[A-Z]+(_[A-Z0-9]+)+");
 
     /** As globs, sorted. */
@@ -46,12 +47,38 @@ record LoginNames(IndexView index, Collection<BeanInfo> beans, List<Declaration>
         Set<String> injectedTypes = involved.stream().flatMap(bean -> bean.getAllInjectionPoints().stream())
                 .map(point -> point.getRequiredType().name().toString()).collect(Collectors.toSet());
         // Many applications have one mapping for everything, so only the methods that are called count.
+        Set<String> methods = new HashSet<>(reach.methods());
+        reach.methods().forEach(method -> addGroupsIn(method, methods));
         Stream<String> declared = declarations.stream()
-                .filter(place -> place.mapped() ? reach.methods().contains(place.declaredBy())
+                .filter(place -> place.mapped() ? methods.contains(place.declaredBy())
                         : classNames.contains(place.declaredIn()) || injectedTypes.contains(place.declaredIn()))
                 .map(Declaration::name);
         return Stream.of(declared, reach.texts().stream().filter(NAME.asMatchPredicate()), clientSettings(injectedTypes))
                 .flatMap(names -> names).distinct().sorted().toList();
+    }
+
+    /** Any property of a group makes that group appear in a map, list or optional, which the login may check. */
+    private void addGroupsIn(String method, Set<String> methods) {
+        int hash = method.indexOf('#');
+        ClassInfo owner = index.getClassByName(method.substring(0, hash));
+        MethodInfo getter = owner == null || !owner.isInterface() ? null
+                : owner.method(method.substring(hash + 1, method.length() - "()".length()));
+        if (getter != null && getter.returnType().kind() == Type.Kind.PARAMETERIZED_TYPE) {
+            addMethodsOf(getter.returnType(), methods, new HashSet<>());
+        }
+    }
+
+    private void addMethodsOf(Type type, Set<String> methods, Set<ClassInfo> seen) {
+        ClassInfo group = index.getClassByName(type.name());
+        if (type.kind() == Type.Kind.PARAMETERIZED_TYPE) {
+            type.asParameterizedType().arguments().forEach(argument -> addMethodsOf(argument, methods, seen));
+        } else if (group != null && group.isInterface() && seen.add(group)) {
+            group.interfaceTypes().forEach(parent -> addMethodsOf(parent, methods, seen));
+            for (MethodInfo getter : group.methods()) {
+                methods.add(group.name() + "#" + getter.name() + "()");
+                addMethodsOf(getter.returnType(), methods, seen);
+            }
+        }
     }
 
     private boolean isOfLogin(BeanInfo bean) {
@@ -71,7 +98,7 @@ record LoginNames(IndexView index, Collection<BeanInfo> beans, List<Declaration>
 
     private static boolean hasLoginPriority(Collection<AnnotationInstance> annotations, String member) {
         return annotations.stream().flatMap(annotation -> Stream.ofNullable(annotation.value(member)))
-                .anyMatch(priority -> PRIORITIES.contains(priority.asInt()));
+                .anyMatch(priority -> priority.asInt() < PRIORITY_AFTER_LOGIN);
     }
 
     private void addWithDependencies(BeanInfo bean, Set<BeanInfo> involved) {

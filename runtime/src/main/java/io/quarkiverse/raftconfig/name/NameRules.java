@@ -61,7 +61,7 @@ public final class NameRules {
     private volatile RestrictedNames approved;
     /** The names to which settings of logging refer. */
     private volatile ListedNames logging = ListedNames.NONE;
-    /** The names that the beans of the application's login read, and those to which they refer. */
+    /** The names that the beans of the application's login read, and those to which they or libraries refer. */
     private volatile ListedNames login = ListedNames.NONE;
     private final DeclaredNames declared;
     /** By bare name, the setting that refers to it. */
@@ -133,7 +133,12 @@ public final class NameRules {
     public boolean isForAdministrators(String name) {
         String bare = Name.of(name).bare();
         return isOfLogging(name) || (((isListed(login, name) && !isPermitted(bare))
-                || (SecuritySettings.isPassedToLibrary(bare) && !matches(opened, bare))) && !isGuarded(name));
+                || isOfLibrary(name)) && !isGuarded(name));
+    }
+
+    private boolean isOfLibrary(String name) {
+        String bare = Name.of(name).bare();
+        return SecuritySettings.isPassedToLibrary(bare) && !matches(opened, bare);
     }
 
     /** From now on, only administrators may change these names, which the application's login reads. */
@@ -232,7 +237,7 @@ public final class NameRules {
     /** Whether changes of {@code setting} need a trial, an approval or an administrator, at least for one application. */
     public boolean isRestricted(String setting) {
         return Stream.of(triedFirst, approved).flatMap(it -> it.listsOfSetting(setting)).anyMatch(it -> isListed(it, setting))
-                || LoggingSettings.include(setting) || isListed(login, setting);
+                || LoggingSettings.include(setting) || isListed(login, setting) || isOfLibrary(setting);
     }
 
     /**
@@ -249,7 +254,7 @@ public final class NameRules {
         if (LoggingSettings.include(setting)) {
             logging = logging.with(names);
         }
-        if (isListed(login, setting)) {
+        if (isListed(login, setting) || isOfLibrary(setting)) {
             restrictLogin(names);
         }
     }

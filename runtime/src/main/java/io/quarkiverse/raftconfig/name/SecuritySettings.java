@@ -20,8 +20,10 @@ public final class SecuritySettings {
             "hostname-verif", "verify-host", "trust-certificate", "key-certificate", ".ssl.", ".tls", "sasl", "jaas",
             "encryption-key", "security.protocol");
     /** Extensions pass all properties with these prefixes to their libraries, as they do with {@code kafka.}. */
-    private static final List<String> LIBRARIES = List.of("kafka-streams.", "camel.", "pulsar.", "amqp-", "rabbitmq-", "otel.",
+    private static final List<String> LIBRARIES = List.of("camel.", "pulsar.", "amqp-", "rabbitmq-", "otel.",
             "resteasy.");
+    /** The Kafka extension takes each name that begins so, in any case, skips one character and reads {@code _} as a dot. */
+    private static final String KAFKA = "kafka";
     /** Of those libraries, in addition to {@link #PARTS}. */
     private static final Pattern TLS = Pattern.compile("([.-]|use)(ssl|tls)|securityprotocol|security-protocol");
     /** Of REST clients, {@code client/mp-rest/url} is the application's own. */
@@ -53,7 +55,8 @@ public final class SecuritySettings {
                 return true;
             }
         }
-        return false;
+        // With a dot, names.protected has the whole prefix.
+        return name.regionMatches(true, 0, KAFKA, 0, KAFKA.length()) && !name.startsWith(".", KAFKA.length());
     }
 
     /** @param name without a profile */
@@ -61,7 +64,7 @@ public final class SecuritySettings {
         if (!isPassedToLibrary(name)) {
             return false;
         }
-        String bare = Name.of(name).bare();
+        String bare = Name.of(name).bare().replace('_', '.').replaceFirst("^kafka.", "kafka.");
         return isSecurityOfQuarkus(bare) || TLS.matcher(bare).find();
     }
 

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest;
 
+import java.util.function.Predicate;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,7 +46,8 @@ class LoginNamesTest {
             .required(new QuarkusUnitTest(), Map.of("ann", "raft-config-write", "root", "raft-config-admin"))
             .withApplicationRoot(
                     jar -> jar.addClasses(Logins.class, Login.class, Directory.class, Settings.class, Settings.Users.class,
-                            Mechanism.class, Tokens.class, Filter.class, Accounts.class))
+                            Mechanism.class, Tokens.class, Filter.class, Accounts.class, Settings.Admin.class, Guests.class))
+            .overrideConfigKey("rabbitmq-host", "${broker.host:localhost}")
             .overrideConfigKey("login.realm", "${company.name:acme}")
             .overrideConfigKey("quarkus.raft-config.names.protected", "!login.greeting,!camel.*");
 
@@ -57,9 +59,27 @@ class LoginNamesTest {
         /** A group. */
         Users users();
 
+        /** The login only looks at the keys. */
+        Map<String, Admin> admins();
+
+        /** Only a library calls the code that reads it. */
+        Optional<String> guest();
+
+        interface Admin {
+            /** Nobody reads it. */
+            String email();
+        }
+
         interface Users {
             /** The login reads it. */
             Optional<List<String>> blocked();
+        }
+    }
+
+    record Guests(Settings settings) implements Predicate<String> {
+        @Override
+        public boolean test(String user) {
+            return settings.guest().equals(Optional.of(user));
         }
     }
 
@@ -73,6 +93,7 @@ class LoginNamesTest {
 
         boolean blocks(String user) {
             return settings.users().blocked().orElse(List.of()).contains(user)
+                    || (!settings.admins().containsKey(user) && Optional.of(user).filter(new Guests(settings)).isPresent())
                     || ConfigProvider.getConfig().getOptionalValue("login.closed", Boolean.class).orElse(false);
         }
     }
@@ -136,7 +157,7 @@ class LoginNamesTest {
     }
 
     @Provider
-    @Priority(Priorities.AUTHORIZATION)
+    @Priority(Priorities.AUTHORIZATION + 1)
     public static class Filter implements ContainerRequestFilter {
         @ConfigProperty(name = "filter.closed", defaultValue = "false")
         Supplier<Boolean> closed;
@@ -152,7 +173,8 @@ class LoginNamesTest {
     @ParameterizedTest
     @ValueSource(strings = { "login.admin-group", "%test.login.admin-group", "login.realm", "company.name", "login.closed",
             "app.users.blocked", "app.users.blocked[0]", "kafka-streams.bootstrap.servers", "amqp-host", "mechanism.header",
-            "provider.issuer", "filter.closed", "accounts/mp-rest/followRedirects" })
+            "provider.issuer", "filter.closed", "accounts/mp-rest/followRedirects", "app.admins.ann.email", "app.guest",
+            "broker.host", "KAFKA_BOOTSTRAP_SERVERS" })
     void onlyAnAdministratorChanges(String name) {
         assertThat(put("ann", name)).isEqualTo(403);
         assertThat(put("root", name)).isEqualTo(201);
@@ -167,7 +189,7 @@ class LoginNamesTest {
     @ParameterizedTest
     @ValueSource(strings = { "kafka-streams.security.protocol", "%prod.kafka-streams.consumer.ssl.truststore.location",
             "amqp-use-ssl", "rabbitmq-trust-all", "pulsar.client.tlsAllowInsecureConnection",
-            "camel.component.kafka.securityProtocol" })
+            "camel.component.kafka.securityProtocol", "KAFKA_SECURITY_PROTOCOL", "kafkaXssl_protocol" })
     void nobodyChanges(String name) {
         assertThat(put("root", name)).isEqualTo(422);
     }
