@@ -23,10 +23,16 @@ final class Inquiries {
 
     /** @param isSecret true for the names whose values the other applications must not get */
     static Inquiry of(Write write, Basis basis, Predicate<String> isSecret) {
-        return of(topic(write, basis), write, basis, isSecret);
+        long proposal = write.target() instanceof Target.OpenProposal open ? open.revision() : 0;
+        return of(topic(write, basis), proposal, write, basis, isSecret);
     }
 
-    static Inquiry of(Inquiry.Topic topic, Write write, Basis basis, Predicate<String> isSecret) {
+    /** Asks whether they could start, with no exception for a return to an earlier state. */
+    static Inquiry ofStart(Write write, Basis basis, Predicate<String> isSecret) {
+        return of(Inquiry.Topic.NEXT_START, 0, write, basis, isSecret);
+    }
+
+    private static Inquiry of(Inquiry.Topic topic, long proposal, Write write, Basis basis, Predicate<String> isSecret) {
         Transaction transaction = write.transaction();
         boolean comparesFail = comparesFail(transaction, basis);
         List<Change> changes = Stream.concat((comparesFail ? transaction.otherwise() : transaction.changes()).stream(),
@@ -37,7 +43,7 @@ final class Inquiries {
                 .filter(name -> InternalNames.contain(name) || isSecret.test(name))
                 .collect(Collectors.toCollection(TreeSet::new));
         return new Inquiry(topic, basis.stored().revision(), sent(changes, hidden), sent(otherwise, hidden), hidden,
-                write.schedule().until() != null, write.target() instanceof Target.OpenProposal open ? open.revision() : 0);
+                write.schedule().until() != null, proposal);
     }
 
     static boolean comparesFail(Transaction transaction, Basis basis) {

@@ -28,7 +28,7 @@ public record StartAfterWrite(ApplicationChecks values) {
     /** May block. */
     void check(Write write, Basis basis) {
         List<Violation> problems = write.kind() == Write.Kind.UNDO && Undo.restoresState(write, basis) ? List.of()
-                : problems(write, basis);
+                : problems(write, basis, true);
         if (problems.isEmpty()) {
             return;
         }
@@ -38,8 +38,12 @@ public record StartAfterWrite(ApplicationChecks values) {
                         "would keep the application of the members from starting after this write")).distinct().toList());
     }
 
-    /** May block. */
+    /** Also for a write that may prevent the start. May block. */
     List<Violation> problems(Write write, Basis basis) {
+        return problems(write, basis, false);
+    }
+
+    private List<Violation> problems(Write write, Basis basis, boolean exemptsRollback) {
         Transaction transaction = write.transaction();
         if (!mayReject(write) || !(basis.preview(transaction) instanceof Outcome.Applied outcome)) {
             return List.of();
@@ -49,7 +53,7 @@ public record StartAfterWrite(ApplicationChecks values) {
         boolean isTemporary = write.schedule().until() != null;
         ClearState state = basis.clear();
         List<Violation> problems = problems(changes, isTemporary, state);
-        return !problems.isEmpty() && write.target() instanceof Target.OpenProposal proposal
+        return exemptsRollback && !problems.isEmpty() && write.target() instanceof Target.OpenProposal proposal
                 && isProposedRollback(proposal.revision(), changes, isTemporary, state) ? List.of() : problems;
     }
 

@@ -172,7 +172,7 @@ public final class Writer {
         Transaction transaction = write.transaction();
         return !transaction.compares().isEmpty() && Policy.requires(Rule.OTHER_APPLICATIONS, write) && node.cluster() != null
                 && node.mayMeetOtherBuilds()
-                && (write.kind() == Write.Kind.UNDO || !transaction.otherwise().isEmpty()
+                && (Undo.goesBack(write, local) || !transaction.otherwise().isEmpty()
                         || Inquiries.comparesFail(transaction, local));
     }
 
@@ -198,11 +198,12 @@ public final class Writer {
 
     /** A return to an earlier state is allowed even if it prevents a start. Then the HTTP response has a warning. */
     private CompletableFuture<Checked> startProblems(Write write, Basis basis, Deadline deadline) {
-        if (write.origin() != Write.Origin.HTTP || (write.kind() != Write.Kind.ROLLBACK && !Undo.restoresState(write, basis))) {
+        boolean mayBeRollback = write.kind() == Write.Kind.ROLLBACK || write.kind() == Write.Kind.APPROVAL;
+        if (write.origin() != Write.Origin.HTTP || (!mayBeRollback && !Undo.restoresState(write, basis))) {
             return CompletableFuture.completedFuture(Checked.BY_NOBODY);
         }
         CompletableFuture<Verdicts> ofOthers = calls.askingOthers(
-                () -> Inquiries.of(Inquiry.Topic.NEXT_START, write, basis, secrets.namesIn(write, basis)), false, true,
+                () -> Inquiries.ofStart(write, basis, secrets.namesIn(write, basis)), false, true,
                 deadline);
         List<Violation> own = new StartAfterWrite(validator.values()).problems(write, basis);
         return ofOthers.handle((verdicts, failure) -> failure != null && failure.getCause() instanceof Refused refused

@@ -94,6 +94,26 @@ class JudgedWritesTest {
     }
 
     @Test
+    void theApproverOfSuchARollbackIsWarnedToo() {
+        // given a proposed rollback that removes what the application needs
+        Installation guarded = new Installation(Safeguard.APPROVED);
+        WiredNode node = guarded.member();
+        guarded.json(node, put(REGION, "1"));
+        guarded.json(node, approval(guarded.json(node, put("shop.limit", "5"))));
+        guarded.startOrders(REQUIRED);
+        JsonNode proposed = guarded.json(node, post("rollbacks", "{\"toRevision\": 0}"));
+
+        // when a second person tries and gives the approval, then both responses say why it could not start
+        for (Exchange approval : List.of(approval(proposed).query("dryRun", "true"), approval(proposed))) {
+            assertThat(guarded.json(node, approval).at("/startProblems/0/message").asText()).contains("orders#region");
+        }
+    }
+
+    private static Exchange approval(JsonNode proposed) {
+        return new Exchange("POST", "proposals/" + proposed.at("/proposal/revision") + "/approval").by("ben");
+    }
+
+    @Test
     void onlyAnUndoThatRestoresAnEarlierStateMayPreventTheStart() {
         startOrders();
         String undo = """

@@ -2753,6 +2753,7 @@ components:
         trial: {$ref: '#/components/schemas/RaftConfigTrialStep'}
         cancelled: {$ref: '#/components/schemas/RaftConfigCancelled'}
         unchecked: {$ref: '#/components/schemas/RaftConfigUnchecked'}
+        startProblems: {$ref: '#/components/schemas/RaftConfigStartProblems'}
         partlyChecked: {$ref: '#/components/schemas/RaftConfigPartlyChecked'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}

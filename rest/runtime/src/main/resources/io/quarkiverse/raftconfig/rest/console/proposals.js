@@ -2,6 +2,7 @@ import { html, nothing } from './lit/lit-html.js';
 import { Problem } from './api.js';
 import { Part } from './part.js';
 import { changeList, dateTime, person, reason, some, time } from './parts.js';
+import { warnings } from './rollbacks.js';
 import { t } from './texts.js';
 import { followTrial } from './trial.js';
 import { visible } from './visible.js';
@@ -150,19 +151,21 @@ export class Proposals extends Part {
      * @param {Proposal} proposal
      * @param {boolean} [isChanged] whether it has replaced the one that the user wanted to approve
      */
-    #approve(proposal, isChanged = false) {
+    async #approve(proposal, isChanged = false) {
+        const { api } = this.app;
+        const path = `proposals/${proposal.revision}/approval`;
+        // If the dry run fails, the approval itself reports why.
+        const preview = await api.ask('POST', path, { query: { dryRun: true } }).catch(() => ({}));
         this.app.review.open({
             title: t('approveTitle', { by: person(proposal.by) }),
             action: t('approve'),
             note: html`${isChanged ? html`<p class="conflict" role="alert">${t('proposalChanged')}</p>` : nothing}
-            ${proposal.comment ? html`<p><q>${visible(proposal.comment)}</q></p>` : nothing} ${schedule(proposal)}`,
-            changes: this.#changes(proposal),
-            isTried: proposal.trial !== null,
+            ${proposal.comment ? html`<p><q>${visible(proposal.comment)}</q></p>` : nothing} ${schedule(proposal)} ${warnings(preview)}`,
+ changes: this.#changes(proposal),
+ isTried: proposal.trial !== null,
             needsReason: false,
             apply: async (_, { trial }) => {
                 try {
-                    const { api } = this.app;
-                    const path = `proposals/${proposal.revision}/approval`;
                     const done = await (trial ? followTrial(api, 'POST', path, {}, trial) : api.ask('POST', path));
                     this.app.say(t('saved', { revision: done.revision }));
                     await this.read();

@@ -110,7 +110,7 @@ export class Rollbacks extends Part {
  * @param {string[]} [preview.unchecked]
  * @param {string[]} [preview.partlyChecked]
  */
-function warnings({ startProblems, plans = [], ...checks }) {
+export function warnings({ startProblems, plans = [], ...checks }) {
     const restored = plans.filter(({ event }) => event === 'PLANNED').map(({ name }) => name);
     return html`${startProblems
         ? html`<div class="conflict" role="alert">
