@@ -15,10 +15,18 @@ import io.quarkiverse.raftconfig.ConfigScoped;
 @Path("warehouse")
 public class Warehouse {
     private final ZoneId zone;
+    private final Depot depot;
 
     @Inject
-    public Warehouse(@ConfigProperty(name = "warehouse.zone", defaultValue = "UTC") String zone) {
+    public Warehouse(@ConfigProperty(name = "warehouse.zone", defaultValue = "UTC") String zone, Depot depot) {
+        this.depot = depot;
         this.zone = ZoneId.of(zone);
+    }
+
+    @GET
+    @Path("depot")
+    public String depot() {
+        return depot.opens();
     }
 
     @GET

@@ -112,7 +112,7 @@ class ConsoleNightIT {
         alice.select("shop.banner");
         alice.sees("orders uses Winter sale stored for all applications");
         alice.value().fill("Order now");
-        assertThat(alice.page().locator(".effects")).hasText("Changes at once: orders");
+        assertThat(alice.page().locator(".effects")).hasText("Needs no restart: orders");
         alice.button("Save").click();
         alice.sees("orders uses Order now");
         Assertions.assertThat(instances.get(1).get("/shop").body()).contains("Winter sale");
@@ -121,7 +121,7 @@ class ConsoleNightIT {
         alice.find(".variants a", "shared").click();
         assertThat(alice.value()).hasValue("Winter sale");
         alice.value().fill("Spring sale");
-        alice.sees("Changes at once: billing");
+        alice.sees("Needs no restart: billing");
         alice.sees("Keeps another value: orders");
         alice.page().getByLabel("Search properties").fill("");
         pictures(alice, "application");
@@ -156,7 +156,7 @@ class ConsoleNightIT {
     @Test
     void aBeanThatFailsAtItsFirstUseIsShownWithoutAnotherChange() {
         // given an instance that has started with a bad value, and has reported the effect of a later change
-        STORE.put("bob", "%late.warehouse.zone", "Europe/Hamburg");
+        STORE.put("bob", "%late.depot.opens", "noon");
         try (Replica late = STORE.follower("late", "late-1")) {
             late.start();
             late.awaitReady(Cluster.START_TIMEOUT);
@@ -168,11 +168,31 @@ class ConsoleNightIT {
             alice.sees(IN_ORDER);
 
             // when a request creates the bean
-            Assertions.assertThat(late.get("/warehouse").status()).isEqualTo(500);
+            Assertions.assertThat(late.get("/warehouse/depot").status()).isEqualTo(500);
 
             // then the first page shows the failure
-            alice.sees("Warehouse has failed on 1 of 1 instance");
+            alice.sees("Depot has failed on 1 of 1 instance");
+
+            // and that the instance has crashed
+            late.kill();
+            alice.sees("No longer connected: late.");
         }
+    }
+
+    @Test
+    void anEditOfASharedListKeepsItsOtherElements() {
+        STORE.put("bob", "mirrors%5B0%5D", "a");
+        STORE.put("bob", "mirrors%5B1%5D", "b");
+        Visitor alice = STORE.visitor("alice").open("");
+        alice.find(".applications a", "orders").click();
+
+        alice.select("mirrors[0]");
+        assertThat(alice.value()).hasValue("a");
+        alice.value().fill("c");
+        alice.button("Save").click();
+
+        alice.sees("Saved as revision");
+        Assertions.assertThat(STORE.request("bob", "GET", "properties/mirrors%5B0%5D").path("value").asText()).isEqualTo("c");
     }
 
     @Test
@@ -208,7 +228,7 @@ class ConsoleNightIT {
             alice.button("Undo this change…").click();
 
             // then she is warned, and can go on
-            assertThat(alice.dialog()).containsText("The application could not start in this state.");
+            assertThat(alice.dialog()).containsText("With these values, the next start will fail.");
             assertThat(alice.dialogButton("Undo")).isEnabled();
         }
     }

@@ -42,7 +42,7 @@ class ConsoleWayBackIT {
         Visitor alice = CONSOLE.visitor("alice").open("#/history/sale.");
         alice.find(".timeline > li", "Winter").getByText("Go back to this state").click();
 
-        assertThat(alice.dialog()).containsText("brings back a cancelled plan, which will then run: sale.percent");
+        assertThat(alice.dialog()).containsText("brings back a plan, which will then run: sale.percent");
         assertThat(alice.dialog()).containsText("the value will be 70");
     }
 

@@ -43,6 +43,8 @@ export class Applications extends Part {
     isCurrent;
     /** Whether another application than that of this node has been seen. It stays so while that application restarts. */
     hasOthers = false;
+    /** @type {string[]} the applications that this page has seen, but that have no instance now */
+    gone = [];
     #revision = 0;
     #readAt = 0;
     /** @type {WeakMap<object, string[]>} for a list of all properties, the profiles of the stored ones */
@@ -65,7 +67,9 @@ export class Applications extends Part {
         }
         this.isCurrent = list !== null;
         if (list) {
+            const seen = [...this.gone, ...this.all.map(({ name }) => name)];
             this.all = list.applications;
+            this.gone = seen.filter((name) => !this.find(name) && session.may('read', `%${name}.`));
             this.missingMembers = list.missingMembers;
             this.unknown = list.unknown;
             this.settledRevision = Math.min(this.#revision, list.revision);

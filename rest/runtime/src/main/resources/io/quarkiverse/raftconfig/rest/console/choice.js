@@ -73,13 +73,24 @@ export class Choice extends Part {
     }
 
     /**
+     * The {@link ownPrefix}, except for an element of a shared list: an own element would hide all others.
+     *
+     * @param {string} name without a profile
+     */
+    prefixFor(name) {
+        const list = name.slice(0, name.indexOf('[') + 1);
+        const isStored = (/** @type {string} */ start) => this.app.properties.stored.some((it) => it.name.startsWith(start));
+        return list && isStored(list) && !isStored(this.ownPrefix + list) ? '' : this.ownPrefix;
+    }
+
+    /**
      * The property that an edit changes at first: the application's own, or else the one that applies.
      *
      * @param {import('./properties-model.js').Shown} shown
      */
     edited({ name, stored, all }) {
-        const { ownPrefix } = this;
-        if (ownPrefix && deciding(this, name, this.app.properties).includes(ownPrefix + name)) {
+        const ownPrefix = this.prefixFor(name);
+ if (ownPrefix && deciding(this, name, this.app.properties).includes(ownPrefix + name)) {
             return ownPrefix + name;
         }
         return this.showsAll && stored.revision === 0 && all.length === 1 ? all[0].name : stored.name;

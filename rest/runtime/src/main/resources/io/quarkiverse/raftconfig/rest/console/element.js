@@ -19,11 +19,9 @@ const KEY = '(?:(?!\\.\\.)[ !#-\\[\\]-~])+';
 export class NewElements extends Part {
     render() {
         const { choice, properties, session } = this.app;
-        // An own list would replace the shared one, so a new element of that stays shared.
-        const isSharedList = (/** @type {string} */ name) =>
-            properties.all.some(({ stored }) => stored.name.startsWith(`${name}[`));
+        
         const all = properties.collections
-            .map(({ name, isList }) => ({ name: isList && isSharedList(name) ? name : choice.ownPrefix + name, isList }))
+            .map(({ name, isList }) => ({ name: choice.prefixFor(isList ? `${name}[` : name) + name, isList }))
             .filter(({ name }) => session.may('write', `${name}.`));
         return all.length === 0
             ? nothing

@@ -11,8 +11,10 @@ import { visible } from './visible.js';
  * @typedef {import('./applications.js').Failure & { application: string, build: Build }} Failed
  */
 
-/** A page looks for the cause of so many failures. The others have links to their properties. */
+/** A page looks for the causes of up to this many failures. The others have links to their properties. */
 const CAUSES_MAX = 5;
+/** How many writes of a property are searched for one that has changed its value. */
+const WRITES_MAX = 10;
 const PACKAGE = /^([a-z]\w*\.)+(?=[A-Z][\w$]*$)/;
 
 /** Shows the beans that have rejected a value, and the change that led to it. */
@@ -51,17 +53,19 @@ export class Failures extends Part {
         if (known?.revision !== properties.revision) {
             const entry = { ...known, revision: properties.revision };
             this.#newest.set(key, entry);
-            const query = { limit: 1, consistency: 'local', minRevision: entry.revision };
+            const query = { limit: WRITES_MAX, consistency: 'local', minRevision: entry.revision };
             const read = async (/** @type {string} */ name) => {
                 const page = await api.find(`properties/${encodeURIComponent(name)}/history`, { query });
                 return page?.revisions.map((/** @type {any} */ made) => ({ ...made, name })) ?? [];
             };
             Promise.all(names.map(read))
-                .catch(() => [])
-                .then((changes) => {
-                    [entry.change] = changes.flat().sort((a, b) => b.revision - a.revision);
+                .then((writes) => {
+                    const changes = writes.flat().filter(({ masked, old, value }) => masked || old !== value);
+                    [entry.change] = changes.sort((a, b) => b.revision - a.revision);
                     this.app.update();
-                });
+                })
+                // The next update of the page tries again.
+                .catch(() => (entry.revision = -1));
         }
         return known?.change;
     }
@@ -71,14 +75,14 @@ export class Failures extends Part {
      * @param {string} plain one of its names
      */
     #cause({ application, build }, plain) {
-        const { applications, properties, rollbacks, session } = this.app;
+        const { api, applications, properties, rollbacks, session } = this.app;
         const names = deciding(build, plain, properties);
         const change = names.every((name) => session.may('read', name)) ? this.#newestChange(names) : undefined;
         // A very recent change may be the repair, which the instances have not reported yet.
         if (!change || !applications.isReported(change)) {
             return html`<p>${links([winner(build, plain, properties)], application)}</p>`;
         }
-        const undo = () => rollbacks.undo({ ...change, changes: [change] });
+        const undo = () => api.get(`revisions/${change.revision}`).then((made) => rollbacks.undo(made), (failure) => this.app.failed(failure));
         return html`<p class="cause">${t('lastChange')} <b>${author(change)}</b> ${time(change.at)}${reason(change.comment)}</p>
             ${changeList([change])}
             ${session.may('write', change.name)
@@ -90,10 +94,11 @@ export class Failures extends Part {
     render(failures) {
         return failures.map((failed, index) => {
             const { application, build, instances, names = [] } = failed;
-            const place = failed.place.replace(PACKAGE, '');
+            const hasBuilds = this.app.applications.find(application)?.builds.length !== 1;
+const place = failed.place.replace(PACKAGE, '');
             return html`<section class="failure">
                 <p title=${failed.place}>
-                    <b translate="no">${visible(application)}</b>:
+                    <b translate="no">${visible(hasBuilds ? `${application} (${build.id})` : application)}</b>:
                     ${visible(t('hasFailed', { place, count: instances, n: build.instances }))}
                 </p>
                 <p class="muted"><code translate="no">${visible(failed.reason)}</code></p>

@@ -284,17 +284,20 @@ export class Files extends Part {
      *
      * @param {import('./parts.js').Change[]} changes
      * @param {Drift[]} drift
+     * @param {string} source as the user has entered it
      */
-    #byHand(changes, drift) {
+    #byHand(changes, drift, source) {
         const { properties } = this.app;
         const listed = new Set(drift.map(({ name }) => name));
         const overwritten = changes
             .map(({ name }) => properties.get(name))
             .filter(({ name, revision, comment }) => revision > 0 && !listed.has(name) && !MARK.test(comment ?? ''));
-        if (overwritten.length === 0) {
-            return nothing;
-        }
         const sources = new Set(properties.stored.flatMap(({ comment }) => MARK.exec(comment ?? '')?.[1] ?? []));
+        if (overwritten.length === 0) {
+            // Somebody may have removed by hand what now looks new.
+            const mayRestore = sources.size > 0 && !sources.has(source) && changes.some(({ type }) => type === 'NEW');
+            return mayRestore ? html`<p class="note">${t('mayRestore')} ${t('knownSources', { sources: some([...sources]) })}</p>` : nothing;
+        }
         const newest = overwritten.sort((a, b) => b.revision - a.revision).slice(0, BY_HAND_MAX);
         return html`<div class="conflict">
             <p><b>${t('overwritesByHand', { n: overwritten.length })}</b></p>
@@ -320,7 +323,7 @@ export class Files extends Part {
                       </ul>`
                 : nothing}
             <h3>${changes.length ? t('importPreview', { n: changes.length }) : t('nothingDiffers')}</h3>
-            ${this.#byHand(changes, drift)} ${changeList(changes)} ${effects(this.app, changes)} ${approvalNote(changes)}
+            ${this.#byHand(changes, drift, wanted.query.source ?? '')} ${changeList(changes)} ${effects(this.app, changes)} ${approvalNote(changes)}
             ${skipped.length
                 ? html`<h3>${t('skipped')}</h3>
                       <ul>

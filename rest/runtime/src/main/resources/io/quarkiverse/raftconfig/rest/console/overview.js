@@ -22,7 +22,9 @@ export class Overview extends Part {
 
     /** What all pages must say, because the values on them are not those in use. */
     banners() {
-        const { applications, choice, failures, route } = this.app;
+        const { applications, choice, failures, route, session } = this.app;
+        // A follower has no list of applications.
+        const stale = applications.isCurrent === false ? (session.status?.stale ?? []) : [];
         const nodes = Map.groupBy(applications.startupValues, ([, values]) => values);
         // A store with one application has no other link to this page.
         const hasFailures = failures.all.length > 0 && !choice.isShared && route[0] !== 'overview';
@@ -32,18 +34,20 @@ export class Overview extends Part {
                     ${visible(t('startedWith', { n: entries.length, nodes: some(entries.map(([node]) => node)), values }))}
                 </p>`,
         )}
+        ${stale.length ? html`<p class="banner" role="alert">${t('someFailed')} ${visible(some(stale))}</p>` : nothing}
         ${hasFailures ? html`<p class="banner" role="alert"><a href="#/overview">${t('someFailed')}</a></p>` : nothing}`;
     }
 
     /** @returns {string[]} what this page can't vouch for */
     #gaps() {
-        const { isCurrent, missingMembers, unknown, absent } = this.app.applications;
+        const { isCurrent, missingMembers, unknown, absent, gone } = this.app.applications;
         if (!isCurrent) {
             return [t('noApplications')];
         }
         return [
             missingMembers.length ? t('missingMembers', { nodes: some(missingMembers) }) : '',
-            unknown ? t('unknownInstances', { n: unknown }) : '',
+            gone.length ? t('goneApplications', { names: some(gone) }) : '',
+unknown ? t('unknownInstances', { n: unknown }) : '',
             absent.length ? t('absentProfiles', { profiles: some(absent.map((profile) => `%${profile}`)) }) : '',
         ].filter(Boolean);
     }

@@ -411,7 +411,7 @@ export class PropertiesPage extends Part {
         const submit = (/** @type {SubmitEvent} */ event) => {
             event.preventDefault();
             const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('name')).trim();
-            this.app.show(name.startsWith('%') ? name : this.app.choice.ownPrefix + name);
+            this.app.show(name.startsWith('%') ? name : this.app.choice.prefixFor(name) + name);
         };
         const { choice, properties, session } = this.app;
         const unset = properties.all.filter((property) => property.stored.revision === 0).map((property) => property.name);

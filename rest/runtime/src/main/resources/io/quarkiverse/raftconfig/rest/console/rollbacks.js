@@ -27,6 +27,9 @@ export class Rollbacks extends Part {
         );
         const left = changes.length - undoable.length;
         const wording = { title: t('undoTitle', { revision }), action: t('undo'), comment: t('undoOf', { revision }) };
+        const prefix = session.caller.write.find((start) => undoable.every(({ name }) => name.startsWith(start)));
+        const asRollback = !left && prefix !== undefined && revision === properties.revision
+            ? () => this.#rollBack({ toRevision: revision - 1, prefix }, wording, `"${revision}"`) : undefined;
         let preview;
         let rejection = '';
         try {
@@ -35,11 +38,9 @@ export class Rollbacks extends Part {
                 ? await Promise.all([api.ask('POST', 'transactions', options), this.app.plans.read()])
                 : [];
         } catch (failure) {
-            // Such as an import. The limits of a write don't apply to a rollback.
-            const isLarge = failure instanceof Problem && failure.status === 413;
-            const prefix = session.caller.write.find((start) => undoable.every(({ name }) => name.startsWith(start)));
-            if (isLarge && !left && prefix !== undefined && revision === properties.revision) {
-                return this.#rollBack({ toRevision: revision - 1, prefix }, wording, `"${revision}"`);
+            // A large revision, such as an import, exceeds the limits of a write. They don't apply to a rollback.
+            if (failure instanceof Problem && failure.status === 413 && asRollback) {
+                return asRollback();
             } else if (!(failure instanceof Problem)) {
                 return this.app.failed(failure);
             }
@@ -48,6 +49,10 @@ export class Rollbacks extends Part {
         /** @type {import('./effects.js').Checked[]} */
         const checked = preview?.changes ?? [];
         const needsApproval = checked.some((change) => change.needsApproval);
+        if (needsApproval && preview.startProblems && asRollback) {
+            // Any other proposal that prevents the start is rejected.
+            return asRollback();
+        }
         this.app.review.open({
             ...wording,
             note: [left ? html`<p class="note">${t('undoLeft', { n: left })}</p>` : nothing, warnings(preview ?? {})],
