@@ -99,6 +99,13 @@
                 <directory>src/main/resources</directory>
             </resource>
             <resource>
+                <directory>..</directory>
+                <targetPath>META-INF</targetPath>
+                <includes>
+                    <include>LICENSE</include>
+                </includes>
+            </resource>
+            <resource>
                 <!-- For StatefulSetDecorator. -->
                 <directory>../k8s</directory>
                 <targetPath>k8s</targetPath>

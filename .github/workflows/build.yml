@@ -50,7 +50,6 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-          cache: maven
       - name: Check that two releases have the same bytes
         run: |
           .ci/release 0.0.0 target/first -Dgpg.skip

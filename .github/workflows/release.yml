@@ -18,6 +18,10 @@ jobs:
           persist-credentials: false
       - name: Check that pom.xml has the version of the tag
         run: grep -m1 '<version>' pom.xml | grep -F "<version>${GITHUB_REF_NAME#v}</version>"
+      - name: Reject a snapshot, and the version of Quarkus that SECURITY.md warns of
+        run: |
+          [[ $GITHUB_REF_NAME != *SNAPSHOT ]]
+          if grep -F '<quarkus.version>3.33.2<' pom.xml; then exit 1; fi
 
   build:
     needs: version
