@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.deployment;
 
-import java.util.function.Function;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -11,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -100,7 +100,8 @@ final class ConfigCalls {
 
     /** @param names of methods of the configuration */
     private boolean reaches(Stream<Method> callers, Set<String> names) {
-        return reachedFrom(callers, this::calledBy).stream().anyMatch(method -> CONFIGS.contains(method.owner) && names.contains(method.name));
+        return reachedFrom(callers, this::calledBy).stream()
+                .anyMatch(method -> CONFIGS.contains(method.owner) && names.contains(method.name));
     }
 
     /** A library may call any method of an object that the application creates, such as an anonymous supplier. */

@@ -164,7 +164,7 @@ class ConsoleNightIT {
             STORE.put("bob", "%late.receipt.thanks", "Bye");
             Visitor alice = STORE.visitor("alice").open("");
             assertThat(alice.find(".restart", "late-1")).isVisible();
-            STORE.request("bob", "DELETE", "properties/%25late.receipt.thanks");
+            STORE.request("bob", "DELETE", "properties/%late.receipt.thanks");
             alice.sees(IN_ORDER);
 
             // when a request creates the bean
@@ -181,18 +181,18 @@ class ConsoleNightIT {
 
     @Test
     void anEditOfASharedListKeepsItsOtherElements() {
-        STORE.put("bob", "mirrors%5B0%5D", "a");
-        STORE.put("bob", "mirrors%5B1%5D", "b");
+        STORE.put("bob", "mirrors[0].host", "a");
+        STORE.put("bob", "mirrors[1].host", "b");
         Visitor alice = STORE.visitor("alice").open("");
         alice.find(".applications a", "orders").click();
 
-        alice.select("mirrors[0]");
+        alice.select("mirrors[0].host");
         assertThat(alice.value()).hasValue("a");
         alice.value().fill("c");
         alice.button("Save").click();
 
         alice.sees("Saved as revision");
-        Assertions.assertThat(STORE.request("bob", "GET", "properties/mirrors%5B0%5D").path("value").asText()).isEqualTo("c");
+        Assertions.assertThat(STORE.request("bob", "GET", "properties/mirrors[0].host").path("value").asText()).isEqualTo("c");
     }
 
     @Test

@@ -90,7 +90,7 @@ export class Choice extends Part {
      */
     edited({ name, stored, all }) {
         const ownPrefix = this.prefixFor(name);
- if (ownPrefix && deciding(this, name, this.app.properties).includes(ownPrefix + name)) {
+        if (ownPrefix && deciding(this, name, this.app.properties).includes(ownPrefix + name)) {
             return ownPrefix + name;
         }
         return this.showsAll && stored.revision === 0 && all.length === 1 ? all[0].name : stored.name;

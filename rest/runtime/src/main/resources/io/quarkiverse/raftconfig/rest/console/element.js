@@ -19,7 +19,7 @@ const KEY = '(?:(?!\\.\\.)[ !#-\\[\\]-~])+';
 export class NewElements extends Part {
     render() {
         const { choice, properties, session } = this.app;
-        
+
         const all = properties.collections
             .map(({ name, isList }) => ({ name: choice.prefixFor(isList ? `${name}[` : name) + name, isList }))
             .filter(({ name }) => session.may('write', `${name}.`));

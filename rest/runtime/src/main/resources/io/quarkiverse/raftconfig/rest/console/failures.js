@@ -82,7 +82,11 @@ export class Failures extends Part {
         if (!change || !applications.isReported(change)) {
             return html`<p>${links([winner(build, plain, properties)], application)}</p>`;
         }
-        const undo = () => api.get(`revisions/${change.revision}`).then((made) => rollbacks.undo(made), (failure) => this.app.failed(failure));
+        const undo = () =>
+            api.get(`revisions/${change.revision}`).then(
+                (made) => rollbacks.undo(made),
+                (failure) => this.app.failed(failure),
+            );
         return html`<p class="cause">${t('lastChange')} <b>${author(change)}</b> ${time(change.at)}${reason(change.comment)}</p>
             ${changeList([change])}
             ${session.may('write', change.name)
@@ -95,7 +99,7 @@ export class Failures extends Part {
         return failures.map((failed, index) => {
             const { application, build, instances, names = [] } = failed;
             const hasBuilds = this.app.applications.find(application)?.builds.length !== 1;
-const place = failed.place.replace(PACKAGE, '');
+            const place = failed.place.replace(PACKAGE, '');
             return html`<section class="failure">
                 <p title=${failed.place}>
                     <b translate="no">${visible(hasBuilds ? `${application} (${build.id})` : application)}</b>:

@@ -296,7 +296,9 @@ export class Files extends Part {
         if (overwritten.length === 0) {
             // Somebody may have removed by hand what now looks new.
             const mayRestore = sources.size > 0 && !sources.has(source) && changes.some(({ type }) => type === 'NEW');
-            return mayRestore ? html`<p class="note">${t('mayRestore')} ${t('knownSources', { sources: some([...sources]) })}</p>` : nothing;
+            return mayRestore
+                ? html`<p class="note">${t('mayRestore')} ${t('knownSources', { sources: some([...sources]) })}</p>`
+                : nothing;
         }
         const newest = overwritten.sort((a, b) => b.revision - a.revision).slice(0, BY_HAND_MAX);
         return html`<div class="conflict">
@@ -323,7 +325,8 @@ export class Files extends Part {
                       </ul>`
                 : nothing}
             <h3>${changes.length ? t('importPreview', { n: changes.length }) : t('nothingDiffers')}</h3>
-            ${this.#byHand(changes, drift, wanted.query.source ?? '')} ${changeList(changes)} ${effects(this.app, changes)} ${approvalNote(changes)}
+            ${this.#byHand(changes, drift, wanted.source ?? '')} ${changeList(changes)} ${effects(this.app, changes)}
+            ${approvalNote(changes)}
             ${skipped.length
                 ? html`<h3>${t('skipped')}</h3>
                       <ul>

@@ -47,7 +47,7 @@ export class Overview extends Part {
         return [
             missingMembers.length ? t('missingMembers', { nodes: some(missingMembers) }) : '',
             gone.length ? t('goneApplications', { names: some(gone) }) : '',
-unknown ? t('unknownInstances', { n: unknown }) : '',
+            unknown ? t('unknownInstances', { n: unknown }) : '',
             absent.length ? t('absentProfiles', { profiles: some(absent.map((profile) => `%${profile}`)) }) : '',
         ].filter(Boolean);
     }

@@ -160,9 +160,10 @@ export class Proposals extends Part {
             title: t('approveTitle', { by: person(proposal.by) }),
             action: t('approve'),
             note: html`${isChanged ? html`<p class="conflict" role="alert">${t('proposalChanged')}</p>` : nothing}
-            ${proposal.comment ? html`<p><q>${visible(proposal.comment)}</q></p>` : nothing} ${schedule(proposal)} ${warnings(preview)}`,
- changes: this.#changes(proposal),
- isTried: proposal.trial !== null,
+            ${proposal.comment ? html`<p><q>${visible(proposal.comment)}</q></p>` : nothing} ${schedule(proposal)}
+            ${warnings(preview)}`,
+            changes: this.#changes(proposal),
+            isTried: proposal.trial !== null,
             needsReason: false,
             apply: async (_, { trial }) => {
                 try {

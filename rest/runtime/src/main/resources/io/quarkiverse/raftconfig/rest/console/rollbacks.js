@@ -28,8 +28,10 @@ export class Rollbacks extends Part {
         const left = changes.length - undoable.length;
         const wording = { title: t('undoTitle', { revision }), action: t('undo'), comment: t('undoOf', { revision }) };
         const prefix = session.caller.write.find((start) => undoable.every(({ name }) => name.startsWith(start)));
-        const asRollback = !left && prefix !== undefined && revision === properties.revision
-            ? () => this.#rollBack({ toRevision: revision - 1, prefix }, wording, `"${revision}"`) : undefined;
+        const asRollback =
+            !left && prefix !== undefined && revision === properties.revision
+                ? () => this.#rollBack({ toRevision: revision - 1, prefix }, wording, `"${revision}"`)
+                : undefined;
         let preview;
         let rejection = '';
         try {

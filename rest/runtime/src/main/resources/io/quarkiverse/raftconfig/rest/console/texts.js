@@ -33,7 +33,8 @@ export const texts = {
         needAttention: { one: '{n} application needs attention', other: '{n} applications need attention' },
         notAllKnown: 'No problems reported, but the list may be incomplete',
         noApplications: 'This node can’t list the applications now. What you see may be out of date.',
-        missingMembers: 'No answer from {nodes} (down, or an older version). The instances that are connected there are missing.',
+        missingMembers:
+            'No answer from {nodes} (down, or an older version). The instances that are connected there are missing.',
         unknownInstances: {
             one: '{n} instance is starting, or has a version that does not report.',
             other: '{n} instances are starting, or have a version that does not report.',

@@ -169,7 +169,7 @@ export function ownName({ environment }) {
 export function applied(uses, shown, { applications, choice, properties, session }) {
     const answers = uses.filter((use) => !use.failed);
     const isUncertain = applications.startupValues.size || session.status?.stale?.length;
- const all = answers.length || isUncertain ? answers : [expected(shown)];
+    const all = answers.length || isUncertain ? answers : [expected(shown)];
     const isSame = new Set(all.map(({ node, old, ...use }) => JSON.stringify(use))).size === 1;
     if (
         all.every(
