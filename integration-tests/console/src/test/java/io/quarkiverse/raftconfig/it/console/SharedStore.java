@@ -104,7 +104,8 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
     /** @param path within the HTTP API, not encoded */
     JsonNode request(String user, String method, String path, @Nullable String body, String type) {
         Reply reply = member().ask(Cluster.START_TIMEOUT, method,
-                "/raft-config/v1/" + path.replace("%", "%25").replace(" ", "%20"), body, "Authorization",
+                "/raft-config/v1/" + path.replace("%", "%25").replace(" ", "%20").replace("[", "%5B").replace("]", "%5D"),
+                body, "Authorization",
                 Nodes.credentials(user), "Content-Type", type);
         assertThat(reply.isSuccess()).as(reply.body()).isTrue();
         return reply.json();
