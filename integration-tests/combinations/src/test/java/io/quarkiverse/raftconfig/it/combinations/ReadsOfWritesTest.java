@@ -87,6 +87,16 @@ class ReadsOfWritesTest {
         assertThat(installation.linearizableReads()).isEqualTo(before + 1);
     }
 
+    /** An undo may skip the check of the next start. A member that lags behind might take another write for one. */
+    @Test
+    void theMemberReadsBeforeItAcceptsTheUndoOfAFollower() {
+        installation.json(orders, put("properties/shop.undeclared"));
+
+        assertReads(1, orders, new Exchange("POST", "transactions").body("application/json",
+                """
+                        {"compare": [{"name": "shop.undeclared", "value": "1"}], "success": [{"name": "shop.undeclared", "value": null}]}"""));
+    }
+
     private static Exchange put(String path) {
         return new Exchange("PUT", path).body("text/plain", "1");
     }

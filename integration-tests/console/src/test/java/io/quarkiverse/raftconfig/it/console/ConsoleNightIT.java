@@ -91,6 +91,8 @@ class ConsoleNightIT {
         alice.find(".timeline > li", "Evening").getByText("Go back to this state").click();
         assertThat(alice.dialog()).containsText("All 4 changes wait for approval, because of payments.limit");
         assertThat(alice.dialog()).containsText("must also be an administrator, because of quarkus.log.level");
+        assertThat(alice.find("dialog .effects li", "a restart")).containsText("billing");
+        assertThat(alice.find("dialog .effects li", "no restart")).hasText("Needs no restart: orders, store");
         assertThat(alice.dialogButton("Propose")).isVisible();
         assertThat(alice.page().getByLabel("Emergency")).isInViewport();
         pictures(alice, "rollback");
@@ -139,6 +141,7 @@ class ConsoleNightIT {
     void aTeamSeesOnlyItsApplicationWithTheUnitsAndDefaultsOfItsSettings() {
         Visitor olga = STORE.visitor("olga").open("");
         assertThat(olga.page().locator(".applications a")).hasText("orders");
+        olga.sees("The applications that you can see are in order");
         olga.select("warehouse.count-every");
         olga.sees("a schedule, by default 12h");
 
@@ -177,6 +180,27 @@ class ConsoleNightIT {
             late.kill();
             alice.sees("No longer connected: late.");
         }
+    }
+
+    @Test
+    void aWriteOfTheSameValueIsNotTheCauseOfAFailure() {
+        STORE.put("bob", "%orders.warehouse.zone", "Europe/Hamburg");
+        STORE.put("maria", "%orders.warehouse.zone", "Europe/Hamburg");
+
+        Visitor alice = STORE.visitor("alice").open("");
+
+        assertThat(alice.find(".failure", "Warehouse")).containsText("Last change: bob");
+    }
+
+    @Test
+    void theConsoleOfAFollowerShowsItsFailedBean() {
+        STORE.put("bob", "%orders.warehouse.zone", "Europe/Hamburg");
+
+        Visitor alice = STORE.visitor("alice", instances.get(0)).open("#/properties/%orders.warehouse.zone");
+
+        assertThat(alice.find(".banner", "has rejected a value")).containsText("Warehouse");
+        assertThat(alice.value()).hasValue("Europe/Hamburg");
+        alice.doesNotSee("uses Europe/Hamburg");
     }
 
     @Test
@@ -230,6 +254,30 @@ class ConsoleNightIT {
             // then she is warned, and can go on
             assertThat(alice.dialog()).containsText("With these values, the next start will fail.");
             assertThat(alice.dialogButton("Undo")).isEnabled();
+        }
+    }
+
+    @Test
+    void suchAnUndoCanBeProposedAndItsApproverIsWarned() {
+        // given the repair of half an element, together with a change that needs approval
+        STORE.put("bob", "%fees.catalog.fees.late.label", "Late");
+        STORE.request("alice", "PATCH", "properties?approval=none&comment=Half repaired",
+                "{\"%fees.catalog.fees.late.percent\": \"5\", \"payments.limit\": \"300\"}", "application/merge-patch+json");
+        try (Replica fees = STORE.follower("fees", "fees-2")) {
+            fees.start();
+            use(fees);
+            Visitor bob = STORE.visitor("bob").open("#/properties/%fees.catalog.fees.late.percent");
+            bob.sees("fees uses 5");
+
+            // when somebody proposes to undo it
+            bob.go("History");
+            bob.find(".timeline > li", "Half repaired").getByText("Undo").click();
+            bob.dialogButton("Propose").click();
+
+            // then the approver is warned
+            Visitor maria = STORE.visitor("maria").open("");
+            maria.button("Approve…").click();
+            assertThat(maria.dialog()).containsText("With these values, the next start will fail.");
         }
     }
 

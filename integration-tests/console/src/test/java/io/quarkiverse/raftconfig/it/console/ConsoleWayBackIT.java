@@ -90,6 +90,20 @@ class ConsoleWayBackIT {
         assertThat(warning).containsText("acme/queue");
     }
 
+    @Test
+    void anImportWithoutASourceSaysThatItMayBringBackARemovedProperty() {
+        Nodes nodes = CONSOLE.nodes();
+        String file = "mail.host=smtp\nmail.copy=all";
+        nodes.request(nodes.any(), "POST", "import?source=acme/mail&prefix=mail.&drift=overwrite", file, "If-Match", "*");
+        nodes.request(nodes.any(), "DELETE", "properties/mail.copy", null);
+        Visitor alice = CONSOLE.visitor("alice").open("#/files");
+
+        alice.page().locator("input[type=file]").first()
+                .setInputFiles(new FilePayload("mail.properties", "text/plain", file.getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(alice.find(".note", "may have removed the new properties")).containsText("acme/mail");
+    }
+
     /** @param name may have a query */
     private static void put(String user, String name, String value) {
         Reply reply = CONSOLE.nodes().any().ask(Cluster.START_TIMEOUT, "PUT", "/raft-config/v1/properties/" + name, value,

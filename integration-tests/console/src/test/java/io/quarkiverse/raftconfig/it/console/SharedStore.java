@@ -113,9 +113,13 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
 
     /** A user with a new browser, which shows no page yet. */
     Visitor visitor(String user) {
+        return visitor(user, member());
+    }
+
+    Visitor visitor(String user, Replica node) {
         var options = new Browser.NewContextOptions().setLocale("en-US").setViewportSize(1200, 820).setDeviceScaleFactor(1.5)
                 .setExtraHTTPHeaders(Map.of("Authorization", Nodes.credentials(user)));
-        Visitor visitor = new Visitor(Objects.requireNonNull(browser).newContext(options), member().uri());
+        Visitor visitor = new Visitor(Objects.requireNonNull(browser).newContext(options), node.uri());
         visitors.add(visitor);
         return visitor;
     }

@@ -43,6 +43,7 @@ export function effects(app, changes) {
         }
     }
     users.restart.forEach((user) => users.maybeRestart.delete(user));
+    [...users.restart, ...users.maybeRestart].forEach((user) => users.live.delete(user));
     const lines = Object.entries(users).filter(([, names]) => names.size);
     const here = app.session.environment?.application.name;
     const hasOthers = changes.some(({ usedBy }) => usedBy?.some(({ application }) => application !== here));

@@ -76,6 +76,7 @@ export class Overview extends Part {
         const troubled = rows.filter(({ troubles }) => troubles.length).length;
         const gaps = this.#gaps();
         const isFine = !troubled && !gaps.length && session.canWrite && rows.length > 0;
+        const fine = session.may('read', '') ? 'allInOrder' : 'yoursInOrder';
         const restarts = applications.builds.filter(({ build }) => build.restartPending.instances);
         /** @type {import('./parts.js').PlanEvent[]} */
         const plans = [];
@@ -83,7 +84,7 @@ export class Overview extends Part {
         properties.planned.forEach((plan) => plans.push({ ...plan, event: 'PLANNED' }));
         return html`<section class="page overview">
             <h2 class=${isFine ? 'good' : ''}>
-                ${t(troubled ? 'needAttention' : isFine ? 'allInOrder' : 'notAllKnown', { n: troubled })}
+                ${t(troubled ? 'needAttention' : isFine ? fine : 'notAllKnown', { n: troubled })}
             </h2>
             ${gaps.map((text) => html`<p class="conflict">${text}</p>`)} ${failures.render(failures.all)}
             ${restarts.map(({ application, build }) => restart(application, build, properties))}
