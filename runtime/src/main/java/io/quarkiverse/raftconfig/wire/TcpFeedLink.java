@@ -21,6 +21,7 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.flow.FlowControlHandler;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleState;
@@ -94,6 +95,9 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
         channel.pipeline().addFirst(new IdleStateHandler(true, silenceMillisMax, silenceMillisMax / CHECKS, 0,
                 TimeUnit.MILLISECONDS));
         TcpFeedLink link = new TcpFeedLink(channel, tls, owner);
+        // The frames of one turn of the loop share a TLS record and a system call, so a busy node does less for each.
+        channel.pipeline()
+                .addLast(new FlushConsolidationHandler(FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
         // The second handler keeps frames that arrive before the link has a listener.
         channel.pipeline().addLast(new LengthFieldBasedFrameDecoder(LENGTH_BYTES + FRAME_BYTES_MAX, 0, LENGTH_BYTES, 0,
                 LENGTH_BYTES), new FlowControlHandler(), link);
