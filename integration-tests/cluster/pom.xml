@@ -78,7 +78,6 @@
                     <!-- Replicas wait more than they compute: two classes at a time. -->
                     <forkCount>2</forkCount>
                     <systemPropertyVariables>
-                        <cluster.fork>${surefire.forkNumber}</cluster.fork>
                         <cluster.app>${cluster.app}</cluster.app>
                         <cluster.store>${cluster.store}</cluster.store>
                         <cluster.live>${project.basedir}/../live/target/quarkus-app/quarkus-run.jar</cluster.live>

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
+import java.net.SocketException;
+import java.net.DatagramSocket;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -11,14 +13,15 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
-/** Free ports on loopback. Each is returned once, because its user may not listen on it yet. */
+/**
+ * Free TCP ports on loopback. A replica may not listen on its port yet, or be down for a while, and tests run in several JVMs.
+ * So a JVM reserves a port until it exits, by binding the UDP port with the same number.
+ */
 public final class Ports {
     // Below the ports that systems give to outgoing connections: one of those could take the port of a replica that is down.
     private static final int FIRST = 15_000;
     private static final int LAST = 32_000;
-    /** Tests run in two JVMs at a time: one takes the odd ports. */
-    private static final int FORK = Integer.getInteger("cluster.fork", 1);
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+    private static final Set<DatagramSocket> RESERVATIONS = ConcurrentHashMap.newKeySet();
 
     public static boolean isFree(int port) {
         try (var socket = new ServerSocket()) {
@@ -37,8 +40,8 @@ public final class Ports {
         Set<Integer> tried = new TreeSet<>();
         var free = new ArrayList<Integer>();
         while (free.size() < count) {
-            int port = 2 * random.nextInt(FIRST / 2, LAST / 2) + FORK % 2;
-            if (tried.add(port) && isFree(port) && GIVEN.add(port)) {
+            int port = random.nextInt(FIRST, LAST);
+            if (tried.add(port) && reserve(port) && isFree(port)) {
                 free.add(port);
             }
             if (tried.size() > 1000) {
@@ -46,6 +49,14 @@ public final class Ports {
             }
         }
         return List.copyOf(free);
+    }
+
+    private static boolean reserve(int port) {
+        try {
+            return RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+        } catch (SocketException taken) {
+            return false;
+        }
     }
 
     private Ports() {

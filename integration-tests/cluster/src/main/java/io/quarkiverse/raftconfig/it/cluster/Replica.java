@@ -356,7 +356,8 @@ public final class Replica implements AutoCloseable {
             throw new UncheckedIOException(
                     new InterruptedIOException("interrupted: " + request.method() + " " + request.uri()));
         } catch (IOException e) {
-            throw new UncheckedIOException("no answer from replica " + id + ": " + request.method() + " " + request.uri(), e);
+            throw new UncheckedIOException("no answer from " + (isAlive() ? "running" : "stopped") + " replica " + id + " (" + e
+                    + "): " + request.method() + " " + request.uri(), e);
         }
     }
 
