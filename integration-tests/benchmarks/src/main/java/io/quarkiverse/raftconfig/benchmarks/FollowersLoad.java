@@ -29,7 +29,7 @@ import io.vertx.core.buffer.Buffer;
  * It fails if a follower has shown anything but states of the cluster in their order, or is not below a member in the end.
  */
 final class FollowersLoad {
-    private static final int CHANGES_PER_SECOND = 20;
+    private static final int CHANGES_PER_SECOND = Integer.getInteger("load.changes", 20);
     private static final Duration DOWN = Duration.ofSeconds(8);
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
