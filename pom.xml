@@ -114,6 +114,7 @@
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms600m -Xmn300m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
         <!-- Checks the main sources in each build, and the tests with -Pthorough. -->
         <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingSummary:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir</errorprone>
+        <errorprone.of-main>${errorprone}</errorprone.of-main>
         <errorprone.of-tests>-XDerrorprone=off</errorprone.of-tests>
         <!-- Tests with this tag only run with -Pthorough, or by their name. -->
         <excludedGroups>thorough</excludedGroups>
@@ -287,7 +288,7 @@
                             <arg>-XDstringConcat=inline</arg>
                             <arg>-XDcompilePolicy=simple</arg>
                             <arg>--should-stop=ifError=FLOW</arg>
-                            <arg>${errorprone}</arg>
+                            <arg>${errorprone.of-main}</arg>
                         </compilerArgs>
                         <annotationProcessorPathsUseDepMgmt>true</annotationProcessorPathsUseDepMgmt>
                         <annotationProcessorPaths>

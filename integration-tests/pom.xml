@@ -29,9 +29,42 @@
     <properties>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
+        <!-- All sources of these modules are test code. -->
+        <errorprone.of-main>${errorprone.of-tests}</errorprone.of-main>
     </properties>
 
     <profiles>
+        <profile>
+            <id>thorough</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <!-- Otherwise Error Prone would not see what the ordinary build has compiled. -->
+                        <artifactId>maven-clean-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>compiled-applications</id>
+                                <phase>initialize</phase>
+                                <goals>
+                                    <goal>clean</goal>
+                                </goals>
+                                <configuration>
+                                    <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                                    <filesets>
+                                        <fileset>
+                                            <directory>${project.build.outputDirectory}</directory>
+                                        </fileset>
+                                        <fileset>
+                                            <directory>${project.build.directory}/generated-sources</directory>
+                                        </fileset>
+                                    </filesets>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <!-- Applications for KubernetesIT and KubernetesStoreIT: see the profile of the same name in the parent POM. -->
             <id>kubernetes</id>

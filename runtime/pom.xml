@@ -14,8 +14,8 @@
     <properties>
         <!-- For long searches, by -Pthorough or -Dtest. An ordinary build has the options of the parent POM. -->
         <search.argLine>-XX:+UseParallelGC</search.argLine>
-        <!-- Most tests use one core, and those with real sockets wait for timeouts: three classes at a time keep two cores busy. -->
-        <forkCount>3</forkCount>
+        <!-- Most tests use one core, and those with real sockets wait for timeouts: four classes at a time keep two cores busy. -->
+        <forkCount>4</forkCount>
         <quarkus-4.directory>${project.build.directory}/quarkus-4</quarkus-4.directory>
     </properties>
 

@@ -88,6 +88,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("thorough")
     void theSameSeedIsTheSameRunInEveryJvm() throws IOException, InterruptedException {
         // given what some seeds come to in another JVM
         List<String> there = new ArrayList<>();

@@ -394,6 +394,7 @@ class ApprovalsTest {
     }
 
     @Test
+    @Tag("thorough")
     void aTrialBeginsWithTheApproval() {
         // given a proposal to change a property that the application uses
         long proposal = proposed(text("5").put(DAYS + "?trial=10s").then().body("proposal.trial", equalTo("10s")));

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.config.EncoderConfig;
 import io.restassured.config.RestAssuredConfig;
@@ -54,12 +55,13 @@ class FilesApiTest {
     @Inject
     Checked checked;
 
+    @Inject
+    ConfigStore store;
+
     /** Each test begins with an empty store. */
     @BeforeEach
     void removeAll() {
-        for (String name : given().queryParam("limit", 1000).get(LIST).jsonPath().getList("properties.name", String.class)) {
-            given().delete(ONE, name).then().statusCode(200);
-        }
+        store.list("").forEach(property -> store.delete(property.name()));
     }
 
     @Test

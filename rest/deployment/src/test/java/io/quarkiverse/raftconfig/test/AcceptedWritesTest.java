@@ -46,6 +46,7 @@ import io.smallrye.config.validator.BeanValidationConfigValidator;
  * Random writes of all kinds, one after the other: whatever the store accepts, the application can start with it. The judge is
  * a configuration that SmallRye Config builds from scratch.
  */
+@Tag("thorough")
 class AcceptedWritesTest {
     private static final int SEEDS = Integer.getInteger("raft.writes.seeds", 3);
     /** What {@code -Pthorough} adds. */

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 
 import jakarta.inject.Inject;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -25,6 +26,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** Runs the code of docs/java-api.md. */
+@Tag("thorough")
 class JavaApiPageTest {
     private static final Path PAGE = Path.of("../../docs/java-api.md");
     private static final Path SOURCES = Path.of("src/test/java/io/quarkiverse/raftconfig/test");

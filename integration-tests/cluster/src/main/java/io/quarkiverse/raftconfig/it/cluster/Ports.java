@@ -1,11 +1,11 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
-import java.net.SocketException;
-import java.net.DatagramSocket;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

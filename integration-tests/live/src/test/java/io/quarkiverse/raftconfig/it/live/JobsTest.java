@@ -16,6 +16,7 @@ import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,6 +106,7 @@ class JobsTest {
 
     @ParameterizedTest
     @ValueSource(ints = { 1, 2 })
+    @Tag("thorough")
     void constantChangesNeitherSkipNorRepeatARunOfACronJob(int seconds) {
         jobs.successes.clear();
         List<String> crons = List.of("*/" + seconds + " * * * * ?", "0/" + seconds + " * * * * ?");
