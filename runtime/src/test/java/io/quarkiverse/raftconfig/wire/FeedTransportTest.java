@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,6 +16,7 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +31,7 @@ import io.quarkiverse.raftconfig.ports.FeedLink;
 import io.quarkiverse.raftconfig.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.wire.tls.SecretCredentials;
 import io.quarkiverse.raftconfig.wire.tls.Tls;
+import io.smallrye.mutiny.unchecked.Unchecked;
 
 /** What the links between followers and the nodes that serve them carry, and how they end: over real sockets on loopback. */
 class FeedTransportTest {
@@ -78,24 +81,37 @@ class FeedTransportTest {
     }
 
     @Test
+    void sendsTheFramesOfOneTurnTogether() throws IOException {
+        FeedNode source = node(PeerSecurity.NONE).open();
+        try (Socket socket = greeted(source)) {
+            FeedNode.End end = accepted(source);
+            InputStream in = socket.getInputStream();
+
+            int arrivedDuringTurn = end.call(Unchecked.supplier(() -> {
+                end.link.send(new byte[] { 7 });
+                end.link.send(new byte[] { 8 });
+                return in.available();
+            }));
+
+            assertThat(arrivedDuringTurn).isZero();
+            assertThat(in.readNBytes(10)).containsExactly(0, 0, 0, 1, 7, 0, 0, 0, 1, 8);
+        }
+    }
+
+    @Test
     void reportsWhenASlowFollowerHasRoomAgain() throws IOException {
         // given a follower that reads nothing
         FeedNode source = node(PeerSecurity.NONE).open();
         try (Socket socket = greeted(source)) {
             FeedNode.End end = accepted(source);
 
-            // when the link is full
-            int sent = end.call(() -> {
-                int count = 0;
-                while (!end.link.isFull()) {
-                    end.link.send(new byte[FeedLink.FRAME_BYTES_MAX]);
-                    count++;
-                }
-                return count;
-            });
+            // when more is sent than the buffers of the system hold, then the link stays full
+            int sent = 100;
+            end.run(() -> Collections.nCopies(sent, new byte[FeedLink.FRAME_BYTES_MAX]).forEach(end.link::send));
+            assertThat(end.call(end.link::isFull)).isTrue();
             assertThat(end.events).isEmpty();
 
-            // then it has room once the follower has read, and nothing is lost
+            // and it has room once the follower has read, and nothing is lost
             DataInputStream in = new DataInputStream(socket.getInputStream());
             for (int i = 0; i < sent; i++) {
                 assertThat(in.readInt()).isEqualTo(FeedLink.FRAME_BYTES_MAX);
