@@ -23,6 +23,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
@@ -464,8 +465,18 @@ class ReleasedVersionIT {
 
         void assertRepeatedAt(Replica replica) {
             Reply again = send(replica);
-            assertThat(again.json()).as("the retry of %s %s at %s", method, path, replica).isEqualTo(first.json());
+            assertThat(withoutVerdicts(again)).as("the retry of %s %s at %s", method, path, replica)
+                    .isEqualTo(withoutVerdicts(first));
             assertThat(again.status()).isEqualTo(first.status());
+        }
+
+        /** These fields describe the builds that run at the time of the response. */
+        private static JsonNode withoutVerdicts(Reply reply) {
+            JsonNode json = reply.json();
+            for (String field : List.of("usedBy", "unchecked", "partlyChecked")) {
+                json.findParents(field).forEach(parent -> ((ObjectNode) parent).remove(field));
+            }
+            return json;
         }
 
         private Reply send(Replica replica) {
