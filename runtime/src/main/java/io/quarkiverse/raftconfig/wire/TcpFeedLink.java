@@ -98,7 +98,7 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
         // The frames of one turn of the loop share a TLS record and a system call, so a busy node does less for each.
         channel.pipeline()
                 .addLast(new FlushConsolidationHandler(FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
-        // The second handler keeps frames that arrive before the link has a listener.
+        // FlowControlHandler keeps frames that arrive before the link has a listener.
         channel.pipeline().addLast(new LengthFieldBasedFrameDecoder(LENGTH_BYTES + FRAME_BYTES_MAX, 0, LENGTH_BYTES, 0,
                 LENGTH_BYTES), new FlowControlHandler(), link);
         link.write(GREETING);
