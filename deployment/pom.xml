@@ -65,12 +65,12 @@
             <scope>provided</scope>
         </dependency>
 
+        <!-- Only the annotations of these two: most tests here need neither a scheduler nor an HTTP server. -->
         <dependency>
             <groupId>io.quarkus</groupId>
-            <artifactId>quarkus-scheduler-deployment</artifactId>
+            <artifactId>quarkus-scheduler-api</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- Only annotations: most tests here run without an HTTP server. -->
         <dependency>
             <groupId>jakarta.ws.rs</groupId>
             <artifactId>jakarta.ws.rs-api</artifactId>

@@ -39,15 +39,10 @@
             <artifactId>quarkus-smallrye-health-deployment</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- For StartupValuesTest, which adds the extension. An extension in this list prolongs the start of every test. -->
         <dependency>
             <groupId>io.quarkus</groupId>
-            <artifactId>quarkus-smallrye-openapi-deployment</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- For StartupValuesTest: a value that keeps an application from starting. -->
-        <dependency>
-            <groupId>io.quarkus</groupId>
-            <artifactId>quarkus-scheduler-deployment</artifactId>
+            <artifactId>quarkus-scheduler-api</artifactId>
             <scope>test</scope>
         </dependency>
         <!-- For RestClientSettingsTest, which adds the extension that reads them. -->
@@ -107,6 +102,14 @@
         <profile>
             <!-- See the parent POM. All tests of dev mode have this tag. -->
             <id>thorough</id>
+            <dependencies>
+                <!-- Dev mode must start with it too, and its tests can't add an extension. -->
+                <dependency>
+                    <groupId>io.quarkus</groupId>
+                    <artifactId>quarkus-smallrye-openapi-deployment</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
             <build>
                 <plugins>
                     <plugin>

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import io.quarkus.builder.Version;
+import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.Response;
@@ -34,6 +36,7 @@ class OpenApiTest {
 
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
+            .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-smallrye-openapi", Version.getVersion())))
             .withApplicationRoot(jar -> jar.addClasses(GreetingResource.class, ApiOperations.class, Documented.class))
             .overrideConfigKey("quarkus.http.root-path", ROOT)
             .overrideConfigKey("quarkus.rest.path", "/rest")

@@ -4,10 +4,14 @@ import static io.restassured.RestAssured.when;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.not;
 
+import java.util.List;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkus.builder.Version;
+import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** The OpenAPI document does not have the API if it is disabled. */
@@ -15,6 +19,7 @@ import io.quarkus.test.QuarkusUnitTest;
 class OpenApiWithoutRestTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
+            .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-smallrye-openapi", Version.getVersion())))
             .withApplicationRoot(jar -> jar.addClass(GreetingResource.class))
             .overrideConfigKey("quarkus.raft-config.rest.enabled", "false")
             .overrideConfigKey("greeting", "Hello");
