@@ -112,9 +112,9 @@
              Without the optimizing compiler, the JVM has a code cache of only 48 MB, which these tests would fill again and again.
              The same holds for Maven itself, see .mvn/jvm.config. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms600m -Xmn300m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
-        <!-- Checks the main sources in each build, and the tests with -Pthorough. -->
-        <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingSummary:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir</errorprone>
-        <errorprone.of-main>${errorprone}</errorprone.of-main>
+        <!-- NullAway checks the main sources in each build. With -Pthorough, all of Error Prone checks all sources. -->
+        <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingSummary:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir</errorprone.options>
+        <errorprone.of-main>-Xplugin:ErrorProne -XepDisableAllChecks ${errorprone.options}</errorprone.of-main>
         <errorprone.of-tests>-XDerrorprone=off</errorprone.of-tests>
         <!-- Tests with this tag only run with -Pthorough, or by their name. -->
         <excludedGroups>thorough</excludedGroups>
@@ -561,24 +561,23 @@
             </build>
         </profile>
         <profile>
-            <!-- What ./mvnw verify leaves out because it takes long: the other tests, and Error Prone on all tests. -->
+            <!-- What ./mvnw verify leaves out because it takes long: the other tests, and all checks of Error Prone. -->
             <id>thorough</id>
             <properties>
                 <groups>thorough</groups>
                 <excludedGroups/>
-                <errorprone.of-tests>${errorprone}</errorprone.of-tests>
-                <!-- What the ordinary build has compiled stays. -->
-                <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+                <errorprone.of-tests>-Xplugin:ErrorProne ${errorprone.options}</errorprone.of-tests>
+                <errorprone.of-main>${errorprone.of-tests}</errorprone.of-main>
             </properties>
             <build>
                 <plugins>
                     <plugin>
-                        <!-- Otherwise the tests are not compiled again. -->
+                        <!-- Otherwise Error Prone would not see what the ordinary build has compiled. -->
                         <artifactId>maven-clean-plugin</artifactId>
                         <executions>
                             <execution>
-                                <id>compiled-tests</id>
-                                <phase>generate-test-sources</phase>
+                                <id>compiled-classes</id>
+                                <phase>initialize</phase>
                                 <goals>
                                     <goal>clean</goal>
                                 </goals>
@@ -586,7 +585,12 @@
                                     <excludeDefaultDirectories>true</excludeDefaultDirectories>
                                     <filesets>
                                         <fileset>
-                                            <directory>${project.build.testOutputDirectory}</directory>
+                                            <directory>${project.build.directory}</directory>
+                                            <includes>
+                                                <include>classes/**</include>
+                                                <include>generated-sources/**</include>
+                                                <include>test-classes/**</include>
+                                            </includes>
                                         </fileset>
                                     </filesets>
                                 </configuration>

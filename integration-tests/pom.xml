@@ -35,37 +35,6 @@
 
     <profiles>
         <profile>
-            <id>thorough</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <!-- Otherwise Error Prone would not see what the ordinary build has compiled. -->
-                        <artifactId>maven-clean-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>compiled-applications</id>
-                                <phase>initialize</phase>
-                                <goals>
-                                    <goal>clean</goal>
-                                </goals>
-                                <configuration>
-                                    <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                                    <filesets>
-                                        <fileset>
-                                            <directory>${project.build.outputDirectory}</directory>
-                                        </fileset>
-                                        <fileset>
-                                            <directory>${project.build.directory}/generated-sources</directory>
-                                        </fileset>
-                                    </filesets>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
             <!-- Applications for KubernetesIT and KubernetesStoreIT: see the profile of the same name in the parent POM. -->
             <id>kubernetes</id>
             <modules>
