@@ -112,12 +112,14 @@
              Without the optimizing compiler, the JVM has a code cache of only 48 MB, which these tests would fill again and again.
              The same holds for Maven itself, see .mvn/jvm.config. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms600m -Xmn300m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
-        <!-- NullAway checks the main sources in each build. With -Pthorough, all of Error Prone checks all sources. -->
+        <!-- NullAway checks the main sources in each build. With -Pthorough, Error Prone runs its default checks too, on all sources. -->
         <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingSummary:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir</errorprone.options>
         <errorprone.of-main>-Xplugin:ErrorProne -XepDisableAllChecks ${errorprone.options}</errorprone.of-main>
         <errorprone.of-tests>-XDerrorprone=off</errorprone.of-tests>
         <!-- Tests with this tag only run with -Pthorough, or by their name. -->
         <excludedGroups>thorough</excludedGroups>
+        <!-- Skips the packaging of the applications that only those tests start. -->
+        <skipThorough>true</skipThorough>
         <!-- A newer JDK may warn of more. -->
         <warnings.fail>false</warnings.fail>
     </properties>
@@ -490,6 +492,7 @@
                 <maven.test.skip>true</maven.test.skip>
                 <skipITs>true</skipITs>
                 <skipExtensionValidation>true</skipExtensionValidation>
+                <skipThorough>false</skipThorough>
             </properties>
             <build>
                 <pluginManagement>
@@ -561,11 +564,12 @@
             </build>
         </profile>
         <profile>
-            <!-- What ./mvnw verify leaves out because it takes long: the other tests, and all checks of Error Prone. -->
+            <!-- What ./mvnw verify leaves out because it takes long: the other tests, and the other checks of Error Prone. -->
             <id>thorough</id>
             <properties>
                 <groups>thorough</groups>
                 <excludedGroups/>
+                <skipThorough>false</skipThorough>
                 <errorprone.of-tests>-Xplugin:ErrorProne ${errorprone.options}</errorprone.of-tests>
                 <errorprone.of-main>${errorprone.of-tests}</errorprone.of-main>
             </properties>
@@ -610,6 +614,14 @@
             </activation>
             <properties>
                 <excludedGroups/>
+                <skipThorough>false</skipThorough>
+            </properties>
+        </profile>
+        <profile>
+            <!-- See the profile of the same name in integration-tests/cluster. -->
+            <id>long</id>
+            <properties>
+                <skipThorough>false</skipThorough>
             </properties>
         </profile>
         <profile>
@@ -620,6 +632,9 @@
                     <name>native</name>
                 </property>
             </activation>
+            <properties>
+                <skipThorough>false</skipThorough>
+            </properties>
             <build>
                 <plugins>
                     <plugin>

@@ -90,6 +90,15 @@
                 <extensions>true</extensions>
             </plugin>
             <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <!-- ShopTest has the tag thorough, but Quarkus builds its application before JUnit reads the tags. -->
+                    <excludes>
+                        <exclude>**/ShopTest.java</exclude>
+                    </excludes>
+                </configuration>
+            </plugin>
+            <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
                     <environmentVariables>
@@ -107,6 +116,20 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- See the profile of the same name in the parent POM. -->
+            <id>thorough</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <configuration>
+                            <excludes combine.self="override"/>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <!-- A real Keycloak: see the profile of the same name in the parent POM. -->
             <id>keycloak</id>

@@ -86,6 +86,9 @@
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>
                 <extensions>true</extensions>
+                <configuration>
+                    <skip>${skipThorough}</skip>
+                </configuration>
                 <executions>
                     <execution>
                         <goals>

@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -15,6 +16,7 @@ import io.quarkus.test.junit.QuarkusTest;
 
 /** With the settings of {@code docs/keycloak.md}, the tests of an application need no Keycloak. */
 @QuarkusTest
+@Tag("thorough")
 class ShopTest {
     @TestHTTPResource("/shop")
     @SuppressWarnings("NullAway.Init") // set by Quarkus

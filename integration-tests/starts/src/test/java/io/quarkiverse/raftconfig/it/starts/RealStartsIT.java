@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -38,11 +37,11 @@ import com.fasterxml.jackson.databind.JsonNode;
  * What the store says about a write is what happens. The judge is a start of the same application without the extension, with
  * the values in a file. Each rejected write gets a start of its own. Accepted writes of different parts share one.
  */
+@Tag("thorough")
 class RealStartsIT {
 
     private static final long SEED = Long.getLong("starts.seed", 1);
     private static final String API = "/raft-config/v1";
-    private static final int QUICK_REJECTIONS = 4;
 
     private static Started store;
     private static Map<String, String> deployed = Map.of();
@@ -77,15 +76,6 @@ class RealStartsIT {
     }
 
     @Test
-    void someWritesAreWhatTheStoreSays() throws Exception {
-        List<Said> all = dryRuns();
-        Collections.shuffle(all, new Random(SEED));
-
-        judge(batches(all).subList(0, 1), all.stream().filter(it -> !it.isAccepted()).limit(QUICK_REJECTIONS).toList());
-    }
-
-    @Test
-    @Tag("thorough")
     void allWritesAreWhatTheStoreSays() throws Exception {
         List<Said> all = dryRuns();
         List<Said> rejected = all.stream().filter(it -> !it.isAccepted()).toList();
