@@ -109,6 +109,8 @@
                         <configuration>
                             <properties>
                                 <quarkus.raft-config.enabled>false</quarkus.raft-config.enabled>
+                                <!-- A disabled extension must ignore this. -->
+                                <quarkus.raft-config.live>all</quarkus.raft-config.live>
                                 <quarkus.package.output-directory>plain</quarkus.package.output-directory>
                             </properties>
                         </configuration>
