@@ -840,27 +840,7 @@
                     </dependency>
                     <dependency>
                         <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-scheduler</artifactId>
-                        <version>${quarkus-for-tests.version}</version>
-                    </dependency>
-                    <dependency>
-                        <groupId>io.quarkus</groupId>
                         <artifactId>quarkus-scheduler-common</artifactId>
-                        <version>${quarkus-for-tests.version}</version>
-                    </dependency>
-                    <dependency>
-                        <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-scheduler-deployment</artifactId>
-                        <version>${quarkus-for-tests.version}</version>
-                    </dependency>
-                    <dependency>
-                        <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-scheduler-dev</artifactId>
-                        <version>${quarkus-for-tests.version}</version>
-                    </dependency>
-                    <dependency>
-                        <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-scheduler-kotlin</artifactId>
                         <version>${quarkus-for-tests.version}</version>
                     </dependency>
                     <dependency>

@@ -103,7 +103,7 @@
             <!-- See the parent POM. All tests of dev mode have this tag. -->
             <id>thorough</id>
             <dependencies>
-                <!-- Dev mode must start with it too, and its tests can't add an extension. -->
+                <!-- Dev mode must start with OpenAPI, and QuarkusDevModeTest can't add an extension. -->
                 <dependency>
                     <groupId>io.quarkus</groupId>
                     <artifactId>quarkus-smallrye-openapi-deployment</artifactId>
