@@ -279,8 +279,9 @@ class PeerTransportTest {
         TransportNode a = node("a");
         TransportNode b = node("b");
         a.connectTo(b);
-        b.connectTo(a);
         awaitConnected(a, b);
+        // Only now, so that b does not dial: a second handshake could finish after the first connection has closed.
+        b.connectTo(a);
 
         // when one is gone
         int port = b.port();
