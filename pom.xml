@@ -98,6 +98,7 @@
         <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
         <gpg-plugin.version>3.2.8</gpg-plugin.version>
         <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
+        <build-helper-plugin.version>3.6.2</build-helper-plugin.version>
         <exec-plugin.version>3.5.1</exec-plugin.version>
         <pitest.version>1.30.2</pitest.version>
         <pitest-junit5.version>1.2.3</pitest-junit5.version>
@@ -386,6 +387,17 @@
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>exec-maven-plugin</artifactId>
                     <version>${exec-plugin.version}</version>
+                </plugin>
+                <plugin>
+                    <!-- Shares Ports as a source file, because ./mvnw -pl runtime test would not build a separate module. -->
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>build-helper-maven-plugin</artifactId>
+                    <version>${build-helper-plugin.version}</version>
+                    <configuration>
+                        <sources>
+                            <source>${maven.multiModuleProjectDirectory}/integration-tests/src/main/java</source>
+                        </sources>
+                    </configuration>
                 </plugin>
                 <plugin>
                     <groupId>io.quarkus</groupId>

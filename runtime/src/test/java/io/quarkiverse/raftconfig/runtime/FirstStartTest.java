@@ -3,9 +3,6 @@ package io.quarkiverse.raftconfig.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
@@ -54,20 +52,14 @@ class FirstStartTest {
     }
 
     @Test
-    void saysThatItListensOnAnotherPortThanMembersSay() throws IOException {
-        int port = freePort();
+    void saysThatItListensOnAnotherPortThanMembersSay() {
+        int port = Ports.free();
         try (Logged logged = Logged.forOperators();
                 RunningNode node = start(LaunchMode.NORMAL, Map.of("node-id", "a", "members", "a=localhost:1",
                         "peer.port", String.valueOf(port)))) {
             assertThat(node.status().voters()).isEqualTo(1);
             assertThat(logged.messages()).anySatisfy(
                     it -> assertThat(it).contains("port " + port, "quarkus.raft-config.members says localhost:1"));
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 

@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -31,6 +28,7 @@ import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.client.TestWrites;
 import io.quarkiverse.raftconfig.core.Role;
 import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.settings.TestSettings;
@@ -159,7 +157,7 @@ class FollowingNodesTest {
         // given a member, a follower with a data directory, and a follower of that one
         RunningNode member = startMember("orders.");
         write(member, "greeting", "hello");
-        int port = freePort();
+        int port = Ports.free();
         Map<String, String> kept = Map.of("peer.secret", SECRET, "data-dir", directory.resolve("follower").toString(),
                 "followers.host", "127.0.0.1", "followers.port", String.valueOf(port));
         RunningNode follower = follow(memberPort, kept);
@@ -196,14 +194,14 @@ class FollowingNodesTest {
 
     /** The settings of production may apply to all profiles. */
     @Test
-    void aNodeWithoutANodeIdFollowsNobodyInATest() throws IOException {
-        RunningNode node = start(Map.of("follow", "127.0.0.1:" + freePort(), "followers.port", "1"));
+    void aNodeWithoutANodeIdFollowsNobodyInATest() {
+        RunningNode node = start(Map.of("follow", "127.0.0.1:" + Ports.free(), "followers.port", "1"));
         assertThat(node.status().role()).isEqualTo(Role.LEADER);
     }
 
     @Test
-    void aFollowerWithoutAStateFailsToStartIfNobodyCanBeReached() throws IOException {
-        int nobody = freePort();
+    void aFollowerWithoutAStateFailsToStartIfNobodyCanBeReached() {
+        int nobody = Ports.free();
         assertThatThrownBy(() -> follow(nobody, Map.of("peer.secret", SECRET, "startup.timeout", "500ms")))
                 .isInstanceOf(ConfigurationException.class).hasMessageContaining("startup.timeout")
                 .hasMessageContaining("waits for a node that it can follow");
@@ -229,8 +227,8 @@ class FollowingNodesTest {
         return catchThrowableOfType(Refused.class, request::get).violations().get(0).message();
     }
 
-    private RunningNode startMember(String writable) throws IOException {
-        memberPort = freePort();
+    private RunningNode startMember(String writable) {
+        memberPort = Ports.free();
         return start(Map.of("node-id", "a", "data-dir", directory.resolve("a").toString(), "peer.secret", SECRET,
                 "followers.host", "127.0.0.1", "followers.port", String.valueOf(memberPort), "followers.write", writable));
     }
@@ -252,12 +250,6 @@ class FollowingNodesTest {
     private void stop(RunningNode node) {
         nodes.remove(node);
         node.close();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static String value(RunningNode node, String name) {

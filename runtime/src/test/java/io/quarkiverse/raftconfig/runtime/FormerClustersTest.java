@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,6 +22,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.client.TestWrites;
 import io.quarkiverse.raftconfig.core.ClusterId;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.settings.Settings;
 import io.quarkiverse.raftconfig.settings.TestSettings;
 import io.quarkiverse.raftconfig.state.Backup;
@@ -51,7 +50,7 @@ class FormerClustersTest {
     @Test
     void afterRecoveriesEachMemberKnowsTheFormerClusters() throws Exception {
         // given a member that was recovered twice
-        int port = freePort();
+        int port = Ports.free();
         RunningNode first = member("a", port, Map.of());
         write(first, "hello");
         ClusterId oldest = cluster(first);
@@ -61,8 +60,8 @@ class FormerClustersTest {
         ClusterId old = cluster(second);
         stop(second);
         recover("a");
-        int peerPort = freePort();
-        int peerPortOfJoiner = freePort();
+        int peerPort = Ports.free();
+        int peerPortOfJoiner = Ports.free();
         RunningNode member = member("a", port, Map.of("peer.port", String.valueOf(peerPort), "members",
                 "a=127.0.0.1:" + peerPort + ",b=127.0.0.1:" + peerPortOfJoiner));
 
@@ -70,7 +69,7 @@ class FormerClustersTest {
         assertThat(learntFrom(port, member)).containsExactlyInAnyOrder(oldest, old);
 
         // and so do those of a member that has joined since
-        int portOfJoiner = freePort();
+        int portOfJoiner = Ports.free();
         RunningNode joiner = member("b", portOfJoiner,
                 Map.of("peer.port", String.valueOf(peerPortOfJoiner), "join", "127.0.0.1:" + peerPort));
         assertThat(learntFrom(portOfJoiner, joiner)).containsExactlyInAnyOrder(oldest, old);
@@ -79,13 +78,13 @@ class FormerClustersTest {
     @Test
     void afterARestoreAMemberKnowsTheClusterOfTheBackup() throws Exception {
         // given a backup
-        RunningNode old = member("a", freePort(), Map.of());
+        RunningNode old = member("a", Ports.free(), Map.of());
         write(old, "hello");
         ClusterId former = cluster(old);
         Backup backup = Backup.of(old.node().state(), former.toString(), "a", 0);
 
         // when it is restored into a new cluster, whose member restarts
-        int port = freePort();
+        int port = Ports.free();
         RunningNode member = member("b", port, Map.of());
         restore(backup, member);
         stop(member);
@@ -149,11 +148,5 @@ class FormerClustersTest {
         Transaction transaction = new Transaction("test", null, null,
                 List.of(new Transaction.Change("greeting", value, Expectation.none())));
         through.node().propose(transaction, 5000).toCompletableFuture().get(10, TimeUnit.SECONDS);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -2,12 +2,8 @@ package io.quarkiverse.raftconfig.runtime;
 
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.node.Cluster;
 import io.quarkiverse.raftconfig.node.Node;
 import io.quarkiverse.raftconfig.ports.NodeStatus;
@@ -42,23 +39,15 @@ final class LocalNodes implements AutoCloseable {
     private final SortedMap<String, Integer> ports = new TreeMap<>();
 
     /** @param others have a port and a directory too */
-    LocalNodes(Path parent, String... others) throws IOException {
+    LocalNodes(Path parent, String... others) {
         this("127.0.0.1", parent, others);
     }
 
     /** @param host the {@code peer.host} of all: 127.0.0.1, or ::1 with brackets or without */
-    LocalNodes(String host, Path parent, String... others) throws IOException {
+    LocalNodes(String host, Path parent, String... others) {
         this.parent = parent;
         this.host = host;
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (String name : Stream.concat(MEMBERS.stream(), Stream.of(others)).toList()) {
-            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(host));
-            sockets.add(socket);
-            ports.put(name, socket.getLocalPort());
-        }
-        for (ServerSocket socket : sockets) {
-            socket.close();
-        }
+        Stream.concat(MEMBERS.stream(), Stream.of(others)).forEach(name -> ports.put(name, Ports.free()));
     }
 
     /** All members at once: founding needs all. */

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Deque;
@@ -36,6 +33,7 @@ import io.quarkiverse.raftconfig.client.TestWrites;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Instances;
 import io.quarkiverse.raftconfig.follow.Outdated;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.settings.TestSettings;
@@ -60,8 +58,8 @@ class OtherApplicationsTest {
 
     /** The application "shop" runs on the member. */
     @BeforeEach
-    void startMember() throws IOException {
-        memberPort = freePort();
+    void startMember() {
+        memberPort = Ports.free();
         member = start(Map.of("node-id", "a", "data-dir", directory.resolve("a").toString(), "peer.secret", SECRET,
                 "followers.host", "127.0.0.1", "followers.port", String.valueOf(memberPort), "followers.write",
                 "orders.,%orders."));
@@ -76,7 +74,7 @@ class OtherApplicationsTest {
     @Test
     void aValueThatAnApplicationCanNotUseIsRejectedWithItsName() {
         // given another application that follows through a node of "shop"
-        int port = freePort();
+        int port = Ports.free();
         runs(follow(memberPort, Map.of("peer.secret", SECRET, "followers.host", "127.0.0.1", "followers.port",
                 String.valueOf(port))), "shop", OtherApplicationsTest::numbers);
         runs(follow(port, Map.of("follow-token", FollowToken.of(SECRET).text())), "orders", OtherApplicationsTest::numbers);
@@ -99,7 +97,7 @@ class OtherApplicationsTest {
     void aMemberCountsTheFollowersThatUseOldValues() {
         // given a follower behind another one, and no other build on the member before
         assertThat(member.node().mayMeetOtherBuilds()).isFalse();
-        int port = freePort();
+        int port = Ports.free();
         RunningNode near = follow(memberPort, Map.of("peer.secret", SECRET, "followers.host", "127.0.0.1", "followers.port",
                 String.valueOf(port)));
         RunningNode far = follow(port, Map.of("follow-token", FollowToken.of(SECRET).text()));
@@ -278,13 +276,5 @@ class OtherApplicationsTest {
         RunningNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, settings));
         nodes.push(node);
         return node;
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
     }
 }

@@ -40,7 +40,7 @@ class OutageTest {
     private final Deque<RunningNode> followers = new ArrayDeque<>();
 
     @BeforeEach
-    void choosePorts() throws IOException {
+    void choosePorts() {
         members = new LocalNodes(directory, FEED);
     }
 

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.ThreadsOfNodes;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -36,14 +36,7 @@ class RefusedStartTest {
     @TempDir
     Path parent;
     private final Set<Thread> before = ThreadsOfNodes.now();
-    private int port;
-
-    @BeforeEach
-    void choosePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
-    }
+    private final int port = Ports.free();
 
     /** Threads may take a moment to end. */
     @AfterEach

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +26,7 @@ import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.core.Bytes;
 import io.quarkiverse.raftconfig.follow.Build;
 import io.quarkiverse.raftconfig.follow.Frame;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.node.Cluster;
 import io.quarkiverse.raftconfig.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.node.trial.ConductedTrial;
@@ -55,9 +53,9 @@ class TrialsOfFollowersTest {
     private volatile boolean isBad;
 
     @BeforeEach
-    void start() throws IOException {
-        int port = freePort();
-        int port2 = freePort();
+    void start() {
+        int port = Ports.free();
+        int port2 = Ports.free();
         member = start("shop", Map.of("node-id", "a", "data-dir", directory.resolve("a").toString(), "peer.secret", SECRET,
                 "followers.host", "127.0.0.1", "followers.port", String.valueOf(port)));
         start("orders", Map.of("follow", "127.0.0.1:" + port, "node-id", "f1", "peer.secret", SECRET, "followers.host",
@@ -140,12 +138,6 @@ class TrialsOfFollowersTest {
         apps.add(app);
         node.node().runs(app);
         return node;
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private final class App implements CheckingValues {

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.quarkiverse.raftconfig.core.NodeId;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.ports.FeedLink;
 import io.quarkiverse.raftconfig.ports.FeedTransport;
 import io.quarkiverse.raftconfig.wire.tls.PeerSecurity;
@@ -24,7 +25,7 @@ final class FeedNode implements AutoCloseable {
     private int port;
 
     FeedNode(String id, PeerSecurity security) {
-        this(id, security, settings(0, 30_000));
+        this(id, security, settings(Ports.free(), 30_000));
     }
 
     FeedNode(String id, PeerSecurity security, FeedSettings settings) {

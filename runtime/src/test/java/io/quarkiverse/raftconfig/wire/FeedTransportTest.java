@@ -279,7 +279,7 @@ class FeedTransportTest {
             assertThat(follower.failureAt("127.0.0.1:" + server.getLocalPort())).contains("leads to another port");
             answered.join();
         }
-        try (TransportNode member = new TransportNode("m", 1, null, TransportNode.settings(0), TransportNode.tls("m")).open()) {
+        try (TransportNode member = new TransportNode("m", 1, null, TransportNode.settings(), TransportNode.tls("m")).open()) {
             assertThat(node(TLS).failureAt(member.address())).contains("leads to another port");
         }
     }

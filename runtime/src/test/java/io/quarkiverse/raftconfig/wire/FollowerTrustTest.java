@@ -76,8 +76,8 @@ class FollowerTrustTest {
     void aTokenDoesNotOpenThePeerPort() {
         // given a node, and somebody with a token who speaks the protocol of peers
         try (Logged logged = Logged.forOperators();
-                TransportNode member = new TransportNode("a", 1, null, TransportNode.settings(0), TransportNode.tls("a", NEW));
-                TransportNode holder = new TransportNode("b", 1, null, TransportNode.settings(0),
+                TransportNode member = new TransportNode("a", 1, null, TransportNode.settings(), TransportNode.tls("a", NEW));
+                TransportNode holder = new TransportNode("b", 1, null, TransportNode.settings(),
                         new PeerSecurity(SecretCredentials.of(FollowToken.of(NEW), new NodeId("b")), false))) {
             member.open();
             holder.open();

@@ -114,7 +114,7 @@ class HostilePortTest {
     @Test
     void isNotHarmedByGarbage() throws IOException {
         // given a connected pair
-        TransportNode b = node("b", TransportNode.settings(0));
+        TransportNode b = node("b", TransportNode.settings());
         b.connectTo(a);
         awaitConnected(a, b);
 
@@ -155,7 +155,7 @@ class HostilePortTest {
         }
 
         // and a peer is let in
-        TransportNode b = node("b", TransportNode.settings(0));
+        TransportNode b = node("b", TransportNode.settings());
         b.connectTo(a);
         awaitConnected(a, b);
     }
@@ -172,7 +172,7 @@ class HostilePortTest {
             }
 
             // when peers come
-            TransportNode b = node("b", TransportNode.settings(0));
+            TransportNode b = node("b", TransportNode.settings());
             b.connectTo(patient);
             awaitConnected(patient, b);
 
@@ -200,18 +200,18 @@ class HostilePortTest {
         // given a port with room for 2 nodes that are no members, which are there
         TransportNode narrow = node("n", new WireSettings("127.0.0.1", 0, 500, 3000, 3000, 1 << 20, 2));
         for (String name : List.of("x", "y")) {
-            TransportNode stranger = node(name, TransportNode.settings(0));
+            TransportNode stranger = node(name, TransportNode.settings());
             stranger.connectTo(narrow);
             awaitConnected(narrow, stranger);
         }
 
         // when another one connects, then there is no room for it
-        TransportNode another = node("z", TransportNode.settings(0));
+        TransportNode another = node("z", TransportNode.settings());
         another.connectTo(narrow);
         soon().untilAsserted(() -> assertThat(another.notConnected().get(narrow.replica.node())).contains("accepts no more"));
 
         // but there is for a member
-        TransportNode member = node("m", TransportNode.settings(0));
+        TransportNode member = node("m", TransportNode.settings());
         SortedMap<NodeId, String> members = new TreeMap<>();
         members.put(member.replica.node(), "127.0.0.1:1");
         narrow.connectTo(members);
@@ -224,8 +224,8 @@ class HostilePortTest {
         try (Logged logged = Logged.by("io.netty")) {
             for (int i = 0; i < 10; i++) {
                 // given a node with a peer, and a stranger that dials again and again
-                TransportNode node = node("s" + i, TransportNode.settings(0));
-                TransportNode peer = node("t" + i, TransportNode.settings(0));
+                TransportNode node = node("s" + i, TransportNode.settings());
+                TransportNode peer = node("t" + i, TransportNode.settings());
                 peer.connectTo(node);
                 awaitConnected(node, peer);
                 int port = node.port();
@@ -257,7 +257,7 @@ class HostilePortTest {
     @Test
     void letsAPeerStayBeyondTheHandshakesDeadline() throws IOException {
         // given a connected peer
-        TransportNode b = node("b", TransportNode.settings(0));
+        TransportNode b = node("b", TransportNode.settings());
         b.connectTo(a);
         awaitConnected(a, b);
 

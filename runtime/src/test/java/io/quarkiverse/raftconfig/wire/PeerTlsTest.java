@@ -322,7 +322,7 @@ class PeerTlsTest {
     }
 
     private TransportNode node(String id, PeerSecurity security) {
-        TransportNode node = new TransportNode(id, 1, null, TransportNode.settings(0), security).open();
+        TransportNode node = new TransportNode(id, 1, null, TransportNode.settings(), security).open();
         nodes.add(node);
         return node;
     }

@@ -40,6 +40,7 @@ import io.quarkiverse.raftconfig.core.Payload;
 import io.quarkiverse.raftconfig.core.Position;
 import io.quarkiverse.raftconfig.core.ReplicaId;
 import io.quarkiverse.raftconfig.core.StorageId;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.ports.PeerRequest;
 import io.quarkiverse.raftconfig.ports.PeerResponse;
@@ -597,7 +598,7 @@ class PeerTransportTest {
     @Test
     void closesConnectionsWithoutAHandshakeWhenItStops() throws IOException {
         // given a node that has accepted a silent connection, as a later connection shows, and would wait for an hour
-        TransportNode a = make("a", new WireSettings("127.0.0.1", 0, 500, 3_600_000, 3000, 8 << 20, 256)).open();
+        TransportNode a = make("a", new WireSettings("127.0.0.1", Ports.free(), 500, 3_600_000, 3000, 8 << 20, 256)).open();
         nodes.add(a);
         try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), a.port())) {
             TransportNode b = node("b");
@@ -616,7 +617,7 @@ class PeerTransportTest {
     @Test
     void opensNoPortIfThereIsNobodyToTalkTo() {
         // given a cluster of one, which lists itself
-        TransportNode alone = make("a", TransportNode.settings(0));
+        TransportNode alone = make("a", TransportNode.settings());
         nodes.add(alone);
         SortedMap<NodeId, String> itself = new TreeMap<>();
         itself.put(alone.replica.node(), "127.0.0.1:7420");
@@ -652,7 +653,7 @@ class PeerTransportTest {
     }
 
     private TransportNode node(String id) {
-        TransportNode node = make(id, TransportNode.settings(0)).open();
+        TransportNode node = make(id, TransportNode.settings()).open();
         nodes.add(node);
         return node;
     }

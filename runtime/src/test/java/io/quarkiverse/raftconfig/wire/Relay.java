@@ -13,6 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /** A network between two nodes that can be cut: passes TCP on to a port, until its connections are reset. */
 final class Relay implements AutoCloseable {
     private final ServerSocket server;
@@ -24,7 +26,7 @@ final class Relay implements AutoCloseable {
     Relay(int target) {
         this.target = target;
         try {
-            server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+            server = new ServerSocket(Ports.free(), 50, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -93,7 +93,7 @@ class TlsFloodTest {
     }
 
     private TransportNode node(String id) {
-        TransportNode node = new TransportNode(id, 1, null, TransportNode.settings(0), TransportNode.tls(id)).open();
+        TransportNode node = new TransportNode(id, 1, null, TransportNode.settings(), TransportNode.tls(id)).open();
         nodes.add(node);
         return node;
     }

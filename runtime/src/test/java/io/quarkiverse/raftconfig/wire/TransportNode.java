@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.core.Message;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.ReplicaId;
 import io.quarkiverse.raftconfig.core.StorageId;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.ports.Degradation;
 import io.quarkiverse.raftconfig.ports.PeerRequest;
 import io.quarkiverse.raftconfig.ports.PeerResponse;
@@ -51,7 +52,7 @@ class TransportNode implements PeerTransport.Listener, AutoCloseable {
     }
 
     TransportNode(String id, long storage, @Nullable ClusterId cluster) {
-        this(id, storage, cluster, settings(0));
+        this(id, storage, cluster, settings());
     }
 
     TransportNode(String id, long storage, @Nullable ClusterId cluster, WireSettings settings) {
@@ -62,6 +63,11 @@ class TransportNode implements PeerTransport.Listener, AutoCloseable {
         this.replica = new ReplicaId(new NodeId(id), new StorageId(7, storage));
         this.cluster = cluster;
         this.transport = new HttpPeerTransport(loop, settings, security, new PeerKeys(List.of()), new WorkTimes());
+    }
+
+    /** Reserves a port, so no other test gets it after the node closes it. */
+    static WireSettings settings() {
+        return settings(Ports.free());
     }
 
     /** Loopback; patient with handshakes, and with hints, because a test machine may be slow. */

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
-import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /**
@@ -40,7 +40,7 @@ final class Archive {
     }
 
     private static void record(Path jar, Path home, List<String> jvm) {
-        int port = Ports.free(1).get(0);
+        int port = Ports.free();
         try (var replica = new Replica("a", port, home, jar.toAbsolutePath(), jvm, StartUp.settings(port))) {
             replica.start();
             replica.awaitServing(Cluster.START_TIMEOUT);

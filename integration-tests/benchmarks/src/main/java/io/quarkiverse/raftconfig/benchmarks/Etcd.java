@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 import org.awaitility.Awaitility;
 
-import io.quarkiverse.raftconfig.it.cluster.Ports;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;

@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.core.NodeId;
 import io.quarkiverse.raftconfig.core.RaftSettings;
 import io.quarkiverse.raftconfig.core.Role;
-import io.quarkiverse.raftconfig.it.cluster.Ports;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.node.NodeThreads;
 import io.quarkiverse.raftconfig.node.RaftNode;
 import io.quarkiverse.raftconfig.ports.MembershipSettings;

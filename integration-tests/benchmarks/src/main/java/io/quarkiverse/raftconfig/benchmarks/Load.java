@@ -18,9 +18,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
-import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.wire.tls.FollowToken;
 
@@ -307,7 +307,7 @@ public final class Load {
 
     /** Gives {@code member} a port for followers, and returns its address. */
     static String serveFollowers(Replica member) {
-        int port = Ports.free(1).get(0);
+        int port = Ports.free();
         member.set("quarkus.raft-config.followers.host", "127.0.0.1");
         member.set("quarkus.raft-config.followers.port", Integer.toString(port));
         return "127.0.0.1:" + port;

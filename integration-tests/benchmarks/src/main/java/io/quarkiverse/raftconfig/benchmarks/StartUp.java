@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.LoadedClasses;
-import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** What packaged applications need until they are ready, each started in turn with the others. */
@@ -85,7 +85,7 @@ final class StartUp {
             homes.put(app, Files.createTempDirectory(Files.createDirectories(directory), "start-up"));
         }
         Path home = Objects.requireNonNull(homes.get(app));
-        int port = Ports.free(1).get(0);
+        int port = Ports.free();
         try (var replica = new Replica("a", port, home, app.toAbsolutePath(), options, settings(port))) {
             following.forEach(replica::set);
             if (!following.isEmpty()) {

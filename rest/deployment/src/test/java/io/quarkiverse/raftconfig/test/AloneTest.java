@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkus.test.QuarkusUnitTest;
 
 /**
@@ -31,14 +32,13 @@ class AloneTest {
 
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(StoredState.class, Remains.class))
+            .withApplicationRoot(jar -> jar.addClasses(StoredState.class, Ports.class))
             .setBeforeAllCustomizer(() -> StoredState.write(DIRECTORY, "a", List.of("b", "c"), Map.of("greeting", "hello")))
             .overrideRuntimeConfigKey("quarkus.raft-config.data-dir", DIRECTORY.toString())
             .overrideRuntimeConfigKey("quarkus.raft-config.peer.host", "127.0.0.1")
             .overrideRuntimeConfigKey("quarkus.raft-config.peer.port", "0")
             .overrideRuntimeConfigKey("quarkus.raft-config.members",
-                    "a=localhost:" + Remains.freePort() + ",b=localhost:" + Remains.freePort() + ",c=localhost:"
-                            + Remains.freePort());
+                    "a=localhost:" + Ports.free() + ",b=localhost:" + Ports.free() + ",c=localhost:" + Ports.free());
 
     @Inject
     ConfigStore store;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** A follower that has started without any member. */
@@ -20,10 +21,10 @@ import io.quarkus.test.QuarkusUnitTest;
 class DeployedValuesTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClass(Remains.class))
+            .withApplicationRoot(jar -> jar.addClass(Ports.class))
             .overrideConfigKey("greeting", "deployed")
             .overrideRuntimeConfigKey("quarkus.raft-config.node-id", "follower")
-            .overrideRuntimeConfigKey("quarkus.raft-config.follow", "127.0.0.1:" + Remains.freePort())
+            .overrideRuntimeConfigKey("quarkus.raft-config.follow", "127.0.0.1:" + Ports.free())
             .overrideRuntimeConfigKey("quarkus.raft-config.startup.mode", "best-effort")
             .overrideRuntimeConfigKey("quarkus.raft-config.startup.timeout", "100ms")
             .overrideRuntimeConfigKey("quarkus.raft-config.health.readiness", "once");

@@ -16,13 +16,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkus.test.QuarkusDevModeTest;
 
 /** On a reload in dev mode, the node stops with the application, and the next node can use its port and directory. */
 @Tag("thorough")
 class DevReloadTest {
     private static final Path DIRECTORY = StoredState.newDirectory();
-    private static final int PORT = Remains.freePort();
+    private static final int PORT = Ports.free();
     @RegisterExtension
     static final QuarkusDevModeTest APPLICATION = new QuarkusDevModeTest()
             .withApplicationRoot(jar -> jar
@@ -34,7 +35,7 @@ class DevReloadTest {
                             quarkus.raft-config.peer.host=127.0.0.1
                             quarkus.raft-config.peer.port=%s
                             quarkus.raft-config.election-timeout=1s
-                            """.formatted(DIRECTORY, PORT, Remains.freePort(), PORT)), "application.properties"));
+                            """.formatted(DIRECTORY, PORT, Ports.free(), PORT)), "application.properties"));
 
     @BeforeAll
     static void storeAState() {

@@ -10,17 +10,18 @@ import jakarta.enterprise.event.Observes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** If the application fails after the node has started, the node stops too. */
 class FailedStartTest {
     private static final Path DIRECTORY = StoredState.newDirectory();
-    private static final int PORT = Remains.freePort();
+    private static final int PORT = Ports.free();
 
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClass(Failing.class).addClass(Remains.class).addClass(StoredState.class))
+            .withApplicationRoot(jar -> jar.addClasses(Failing.class, Ports.class, Remains.class, StoredState.class))
             .overrideRuntimeConfigKey("quarkus.raft-config.data-dir", DIRECTORY.toString())
             .assertException(failure -> {
                 assertThat(failure).hasStackTraceContaining("the application's own fault");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkus.test.ProdBuildResults;
 import io.quarkus.test.ProdModeTestResults;
 import io.quarkus.test.QuarkusProdModeTest;
@@ -73,7 +74,7 @@ class ProductionTest {
         Path directory = StoredState.newDirectory();
         Files.createDirectories(workingDirectory(directory));
         Files.writeString(workingDirectory(directory).resolve(".env"), "QUARKUS_RAFT_CONFIG_SNAPSHOT_ENTRIES=77\n");
-        int port = Remains.freePort();
+        int port = Ports.free();
 
         // when a node starts with them
         try (Replica replica = run(directory, Map.of(
@@ -136,8 +137,7 @@ class ProductionTest {
         Replica replica = run(StoredState.newDirectory(), Map.of(), Map.of(
                 "quarkus.raft-config.node-id", "a",
                 "quarkus.raft-config.members",
-                "a=localhost:" + Remains.freePort() + ",b=localhost:" + Remains.freePort() + ",c=localhost:"
-                        + Remains.freePort(),
+                "a=localhost:" + Ports.free() + ",b=localhost:" + Ports.free() + ",c=localhost:" + Ports.free(),
                 "quarkus.raft-config.peer.host", "127.0.0.1",
                 "quarkus.raft-config.peer.port", "0",
                 "quarkus.raft-config.peer.insecure", "true",

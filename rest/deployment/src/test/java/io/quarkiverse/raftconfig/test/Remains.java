@@ -47,12 +47,4 @@ final class Remains {
             throw new AssertionError("port " + port + " is in use", e);
         }
     }
-
-    static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new AssertionError("there is no free port", e);
-        }
-    }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 import org.awaitility.Awaitility;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.restassured.RestAssured;
 import io.restassured.specification.RequestSpecification;
 
@@ -32,7 +33,7 @@ final class Replica implements AutoCloseable {
 
     /** Runs {@code jar} in {@code directory}, which becomes the working directory. */
     static Replica run(Path jar, Path directory, Map<String, String> environment, Map<String, String> systemProperties) {
-        int port = Remains.freePort();
+        int port = Ports.free();
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dquarkus.http.host=127.0.0.1",
                 "-Dquarkus.http.port=" + port));

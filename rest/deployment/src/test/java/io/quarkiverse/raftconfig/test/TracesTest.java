@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkus.builder.Version;
 import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
@@ -24,10 +25,10 @@ class TracesTest {
 
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(SpanReceiver.class, Remains.class))
+            .withApplicationRoot(jar -> jar.addClasses(SpanReceiver.class, Ports.class))
             .setForcedDependencies(
                     List.of(Dependency.of("io.quarkus", "quarkus-opentelemetry", Version.getVersion())))
-            .overrideRuntimeConfigKey("quarkus.otel.exporter.otlp.endpoint", "http://127.0.0.1:" + Remains.freePort())
+            .overrideRuntimeConfigKey("quarkus.otel.exporter.otlp.endpoint", "http://127.0.0.1:" + Ports.free())
             .overrideRuntimeConfigKey("quarkus.otel.exporter.otlp.protocol", "http/protobuf")
             .overrideRuntimeConfigKey("quarkus.otel.bsp.schedule.delay", "100ms");
 

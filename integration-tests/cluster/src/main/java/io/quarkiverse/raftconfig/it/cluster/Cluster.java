@@ -25,6 +25,8 @@ import org.awaitility.core.ConditionTimeoutException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /** Replicas that name each other as members. */
 public final class Cluster implements AutoCloseable {
     /** Generous: several JVMs start at once on the few cores of a build machine. */

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /**
  * A guided tour: a shop and a service that follows it get a good value, reject two bad ones, and lose their leader. Started by
  * {@code ./demo}.
@@ -81,7 +83,7 @@ public final class Demo {
     private static List<Replica> orders(Cluster cluster, Path app, Path directory) {
         List<String> addresses = new ArrayList<>();
         for (Replica member : cluster.replicas()) {
-            String port = Ports.free(1).get(0).toString();
+            String port = String.valueOf(Ports.free());
             member.set(SETTING + "followers.host", "127.0.0.1");
             member.set(SETTING + "followers.port", port);
             addresses.add("127.0.0.1:" + port);
@@ -91,7 +93,7 @@ public final class Demo {
                 SETTING + "peer.secret", cluster.replicas().get(0).setting(SETTING + "peer.secret"),
                 SETTING + "startup.timeout", Cluster.START_TIMEOUT.toSeconds() + "s");
         List<Replica> instances = Stream.of("orders-1", "orders-2")
-                .map(id -> new Replica(id, Ports.free(1).get(0), directory.resolve(id), app, JVM, settings)).toList();
+                .map(id -> new Replica(id, Ports.free(), directory.resolve(id), app, JVM, settings)).toList();
         instances.forEach(it -> it.unset(SETTING + "data-dir"));
         return instances;
     }

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /**
  * Two applications with one configuration, as {@code docs/followers.md} describes it: the shop is a StatefulSet of three, and
  * the orders are a Deployment that is scaled. Real processes take the place of pods.
@@ -34,7 +36,7 @@ class DeploymentIT {
 
     @TempDir
     private Path directory;
-    private final String port = String.valueOf(Ports.free(1).get(0));
+    private final String port = String.valueOf(Ports.free());
     private final List<Replica> orders = new ArrayList<>();
     private int started;
 
@@ -111,7 +113,7 @@ class DeploymentIT {
         }
         while (orders.size() < count) {
             String name = "orders-" + started++;
-            Replica pod = new Replica(name, Ports.free(1).get(0), directory.resolve(name),
+            Replica pod = new Replica(name, Ports.free(), directory.resolve(name),
                     Path.of(ThreeReplicas.required("cluster.orders")), jvmOptions, environment);
             pod.unset("quarkus.raft-config.node-id");
             pod.unset("quarkus.raft-config.data-dir");

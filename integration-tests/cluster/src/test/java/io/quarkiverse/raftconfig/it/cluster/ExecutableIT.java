@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /** What can only go wrong in a native executable, or between executables and JVMs. */
 @EnabledIfSystemProperty(named = "cluster.executable", matches = ".+", disabledReason = "needs GraalVM: run it with -Dnative")
 @ClusterTest
@@ -194,7 +196,7 @@ class ExecutableIT {
     }
 
     private static Replica alone(Path app, Path directory) {
-        Replica replica = new Replica("a", Ports.free(1).get(0), directory, app, Cluster.SMALL_JVM, Map.of());
+        Replica replica = new Replica("a", Ports.free(), directory, app, Cluster.SMALL_JVM, Map.of());
         replica.start();
         replica.awaitReady(Cluster.START_TIMEOUT);
         return replica;

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 
@@ -182,13 +183,13 @@ final class Fleet implements AutoCloseable {
     }
 
     private Replica make(String id, Map<String, String> settings) {
-        Replica replica = new Replica(id, Ports.free(1).get(0), directory.resolve(id), app, Cluster.SMALL_JVM, settings);
+        Replica replica = new Replica(id, Ports.free(), directory.resolve(id), app, Cluster.SMALL_JVM, settings);
         started.add(replica);
         return replica;
     }
 
     private void givePort(String id) {
-        peerPorts.put(id, Ports.free(1).get(0));
+        peerPorts.put(id, Ports.free());
     }
 
     private String list() {

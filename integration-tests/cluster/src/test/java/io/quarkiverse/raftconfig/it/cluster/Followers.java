@@ -16,6 +16,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /** Replicas without a data directory, which follow the members of a cluster. */
 final class Followers implements AutoCloseable {
     private static final String SETTING = "quarkus.raft-config.";
@@ -37,7 +39,7 @@ final class Followers implements AutoCloseable {
     /** Lets others follow {@code replica}, from its next start on. */
     static void serve(Replica replica) {
         replica.set(SETTING + "followers.host", "127.0.0.1");
-        replica.set(SETTING + "followers.port", String.valueOf(Ports.free(1).get(0)));
+        replica.set(SETTING + "followers.port", String.valueOf(Ports.free()));
     }
 
     /** One that follows the members; not started yet. */
@@ -47,7 +49,7 @@ final class Followers implements AutoCloseable {
 
     /** One that follows {@code sources}; not started yet. */
     Replica make(String id, List<Replica> sources) {
-        Replica follower = new Replica(id, Ports.free(1).get(0), directory.resolve(id), app(), jvmOptions,
+        Replica follower = new Replica(id, Ports.free(), directory.resolve(id), app(), jvmOptions,
                 Map.of(SECRET, cluster.replicas().get(0).setting(SECRET), SETTING + "follow", sources.stream()
                         .map(it -> "127.0.0.1:" + it.setting(SETTING + "followers.port")).collect(Collectors.joining(","))));
         follower.unset(SETTING + "data-dir");

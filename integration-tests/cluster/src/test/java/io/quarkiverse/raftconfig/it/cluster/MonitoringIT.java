@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 
@@ -58,7 +59,7 @@ class MonitoringIT {
     void everyQueryOfTheDashboardHasAResultAndTheRightAlertsFire(Fleet fleet) throws Exception {
         // given three nodes, and a Prometheus that scrapes them
         List<Replica> replicas = fleet.found("a", "b", "c");
-        int port = Ports.free(1).get(0);
+        int port = Ports.free();
         Process prometheus = prometheus(port, replicas);
         try {
             // when they write, read and take snapshots, then each query has a result, and no alert fires

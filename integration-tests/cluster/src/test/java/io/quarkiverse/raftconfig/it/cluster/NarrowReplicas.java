@@ -6,6 +6,8 @@ import java.util.Map;
 
 import org.junit.jupiter.api.extension.ExtensionContext;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /** As {@link ThreeReplicas}, with limits that are soon reached. */
 final class NarrowReplicas extends ThreeReplicas {
     static final int REVISIONS = 10;

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /** Applications without this extension, with the code and the settings of {@code docs/other-applications.md}. */
 @EnabledIfSystemProperty(named = "cluster.spring-boot", matches = ".+", disabledReason = "builds other applications: run it with -Pother-applications")
 @ExtendWith(RelayedReplicas.class)
@@ -217,7 +219,7 @@ class OtherApplicationsIT {
     }
 
     private Replica start(String name, String jar, Map<String, String> settings) {
-        int port = Ports.free(1).get(0);
+        int port = Ports.free();
         Replica application = new Replica(name, port, ThreeReplicas.directory(OtherApplicationsIT.class).resolve(name),
                 Path.of(ThreeReplicas.required(jar)), Cluster.SMALL_JVM, settings);
         application.set("server.port", String.valueOf(port));

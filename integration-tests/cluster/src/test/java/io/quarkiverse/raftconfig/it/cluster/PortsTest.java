@@ -8,6 +8,8 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 class PortsTest {
     /** Two random choices of so many ports nearly always overlap. */
     private static final int COUNT = 400;

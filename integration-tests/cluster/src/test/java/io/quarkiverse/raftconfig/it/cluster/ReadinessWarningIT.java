@@ -12,6 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /** The default readiness can take a whole Service down, so an application in Kubernetes has to choose. */
 @Tag("thorough")
 class ReadinessWarningIT {
@@ -23,7 +25,7 @@ class ReadinessWarningIT {
     void isLoggedOnceInKubernetesWithoutTheSetting(boolean inKubernetes, String readiness, int warnings) throws IOException {
         // The build itself may run in Kubernetes.
         Map<String, String> environment = Map.of("KUBERNETES_SERVICE_HOST", inKubernetes ? "127.0.0.1" : "");
-        try (Replica replica = new Replica("a", Ports.free(1).get(0), directory, ThreeReplicas.app(), Cluster.SMALL_JVM,
+        try (Replica replica = new Replica("a", Ports.free(), directory, ThreeReplicas.app(), Cluster.SMALL_JVM,
                 environment)) {
             if (readiness != null) {
                 replica.set("quarkus.raft-config.health.readiness", readiness);

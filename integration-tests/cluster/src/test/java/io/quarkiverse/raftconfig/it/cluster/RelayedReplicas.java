@@ -6,6 +6,8 @@ import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /** As {@link ThreeReplicas}, with a {@link Network} between them. At the start of each method all is healed. */
 final class RelayedReplicas extends ThreeReplicas {
     @Override

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.quarkiverse.raftconfig.it.Ports;
 
 /**
  * The pods of the StatefulSet that {@code quarkus-kubernetes} has generated for the shop: real processes that find each other
@@ -21,7 +22,7 @@ final class ShopPods implements AutoCloseable {
     static final String SERVICE = "shop-peers";
 
     private final Path directory;
-    private final int peerPort = Ports.free(1).get(0);
+    private final int peerPort = Ports.free();
     private final String secret = Cluster.secret();
     private final StatefulSet set = Manifests.generated();
     private final Map<String, String> settings = new TreeMap<>();
@@ -61,7 +62,7 @@ final class ShopPods implements AutoCloseable {
         environment.put("quarkus.raft-config.peer.host", address(pod));
         environment.put("quarkus.raft-config.peer.port", String.valueOf(peerPort));
         environment.put("quarkus.raft-config.followers.host", address(pod));
-        return new Replica(name, Ports.free(1).get(0), directory.resolve(name), ThreeReplicas.app(), jvmOptions(), environment);
+        return new Replica(name, Ports.free(), directory.resolve(name), ThreeReplicas.app(), jvmOptions(), environment);
     }
 
     private static String address(int pod) {

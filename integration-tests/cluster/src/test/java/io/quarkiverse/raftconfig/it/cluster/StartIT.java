@@ -10,6 +10,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /**
  * What the extension adds to each start of the shop, which also has a {@code @ConfigScoped} bean. Loading classes takes most of
  * that time. If one of these numbers is exceeded: does each start need the new classes, or could they load when they are used?
@@ -28,7 +30,7 @@ class StartIT {
         Path log = directory.resolve("classes.log");
         List<String> options = new ArrayList<>(Cluster.SMALL_JVM);
         options.add(LoadedClasses.option(log));
-        try (Replica replica = new Replica("a", Ports.free(1).get(0), directory,
+        try (Replica replica = new Replica("a", Ports.free(), directory,
                 ThreeReplicas.jar(), options, Map.of())) {
 
             // when it has started, and has made the first write, whose classes it loads beside the start

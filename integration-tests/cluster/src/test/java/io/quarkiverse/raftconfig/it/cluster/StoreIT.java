@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.restassured.RestAssured;
 import io.restassured.http.ContentType;
 import io.restassured.specification.RequestSpecification;
@@ -120,12 +121,12 @@ class StoreIT {
         Replica store = process("store", Path.of(ThreeReplicas.required("cluster.store")));
         store.set("quarkus.raft-config.peer.secret", Cluster.secret());
         store.set("quarkus.raft-config.followers.host", "127.0.0.1");
-        store.set("quarkus.raft-config.followers.port", Ports.free(1).get(0).toString());
+        store.set("quarkus.raft-config.followers.port", String.valueOf(Ports.free()));
         return store;
     }
 
     private Replica process(String name, Path app) {
-        return new Replica(name, Ports.free(1).get(0), directory.resolve(name), app, Cluster.SMALL_JVM,
+        return new Replica(name, Ports.free(), directory.resolve(name), app, Cluster.SMALL_JVM,
                 Map.of("quarkus.raft-config.startup.timeout", Cluster.START_TIMEOUT.toSeconds() + "s"));
     }
 

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /** Gives a test class its cluster, ready at the start of each method, and shows the replicas' logs when a test fails. */
 class ThreeReplicas
         implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback, ParameterResolver, TestExecutionExceptionHandler {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
-import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** The page says if a value does not reach the application: not before a restart, or not under this name. */
@@ -32,7 +32,7 @@ class ConsoleEffectsIT {
         // given three members, one of which has two followers
         Nodes nodes = CONSOLE.nodes();
         Replica member = nodes.others().get(0);
-        int port = Ports.free(1).get(0);
+        int port = Ports.free();
         member.set(HOST, "127.0.0.1");
         nodes.deploy(member, PORT, String.valueOf(port));
         try (Replica busy = nodes.startFollower("busy", member, port);

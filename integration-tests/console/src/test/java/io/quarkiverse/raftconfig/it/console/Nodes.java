@@ -20,8 +20,8 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
-import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.it.cluster.Reply;
 
@@ -109,7 +109,7 @@ final class Nodes implements AutoCloseable {
     /** Starts an instance that follows {@code member}, which has {@code followers.port}. The caller closes it. */
     Replica startFollower(String id, Replica member, int port) {
         String secret = "quarkus.raft-config.peer.secret";
-        Replica follower = new Replica(id, Ports.free(1).get(0), Path.of(System.getProperty("console.directory"), id),
+        Replica follower = new Replica(id, Ports.free(), Path.of(System.getProperty("console.directory"), id),
                 Path.of(System.getProperty("console.app")), Cluster.SMALL_JVM,
                 Map.of("quarkus.raft-config.follow", "127.0.0.1:" + port, secret, member.setting(secret)));
         follower.unset("quarkus.raft-config.data-dir");

@@ -18,8 +18,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
-import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.it.cluster.Reply;
 
@@ -51,7 +51,7 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
         Path chromium = Nodes.chromium();
         cluster = Cluster.of(Path.of(System.getProperty("console.store")), directory, Cluster.SMALL_JVM, size);
         for (Replica member : cluster.replicas()) {
-            String port = Ports.free(1).get(0).toString();
+            String port = String.valueOf(Ports.free());
             addresses.add("127.0.0.1:" + port);
             member.set(SETTING + "followers.host", "127.0.0.1");
             member.set(SETTING + "followers.port", port);
@@ -84,7 +84,7 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
 
     /** The application of this module, under another name. It is not started yet. */
     Replica follower(String application, String id) {
-        Replica follower = new Replica(id, Ports.free(1).get(0), directory.resolve(id),
+        Replica follower = new Replica(id, Ports.free(), directory.resolve(id),
                 Path.of(System.getProperty("console.app")), Cluster.SMALL_JVM, Map.of(SETTING + "application", application,
                         SETTING + "follow", String.join(",", addresses), SETTING + "peer.secret", secret()));
         follower.unset(SETTING + "data-dir");

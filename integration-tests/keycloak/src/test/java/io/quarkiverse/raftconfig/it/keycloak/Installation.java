@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Orphans;
-import io.quarkiverse.raftconfig.it.cluster.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /**

@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.awaitility.pollinterval.FibonacciPollInterval.fibonacci;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
+import io.quarkiverse.raftconfig.it.Ports;
 
 /**
  * As a follower of another application, this one says the same about each generated write as it does as a member.
@@ -44,7 +44,7 @@ class FollowerVerdictsIT {
 
     @Test
     void eachOwnPropertyGetsTheVerdictAndTheEffectOfAMember() throws Exception {
-        int port = freePort();
+        int port = Ports.free();
         try (Started alone = Started.withStoreOnJvm(); Started store = store(port); Started orders = orders(port)) {
             // given a member and a follower in use
             for (int i = 0; i < 5; i++) {
@@ -101,11 +101,5 @@ class FollowerVerdictsIT {
     private Started orders(int port) throws IOException {
         return Started.withSettings(Map.of(SETTING + "application", "orders", SETTING + "peer.secret", secret,
                 SETTING + "follow", "127.0.0.1:" + port, SETTING + "startup.timeout", "2m"));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 }

@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import io.quarkiverse.raftconfig.it.Ports;
+
 /**
  * A twin that follows another application gets the same answers for its own properties as a member does, and behaves the same.
  * {@link TwinsIT} shows that the member is right. The name of each follower is its value of {@code quarkus.raft-config.live}.
@@ -43,7 +45,7 @@ class FollowingTwinsIT {
 
     @BeforeAll
     static void startStore() throws IOException {
-        port = Twin.freePort();
+        port = Ports.free();
         store = Twin.live("safe", Map.of(SETTING + "application", "store", SETTING + "peer.secret", SECRET,
                 SETTING + "followers.host", "127.0.0.1", SETTING + "followers.port", String.valueOf(port)));
     }

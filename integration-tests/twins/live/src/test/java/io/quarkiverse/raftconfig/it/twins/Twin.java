@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+
+import io.quarkiverse.raftconfig.it.Ports;
 
 /** One build of the application, in a process of its own. It starts in the background: the first request waits for it. */
 final class Twin implements AutoCloseable {
@@ -48,7 +48,7 @@ final class Twin implements AutoCloseable {
         this.data = data == null ? own.resolve("data") : data;
         this.log = own.resolve("log");
         // With a random port, the beans that follow would not be created at the start, as they are in production.
-        this.port = freePort();
+        this.port = Ports.free();
         Properties properties = new Properties();
         properties.putAll(deployed);
         properties.putAll(Map.of("quarkus.http.port", "" + port, "server.port", "" + EchoServer.port(),
@@ -61,12 +61,6 @@ final class Twin implements AutoCloseable {
                 "-Xmn96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-BytecodeVerificationRemote", "-jar", build.resolve("quarkus-run.jar").toString())
                 .directory(own.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     /** Without the extension, and with these values in a file. */

@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.it.cluster;
+package io.quarkiverse.raftconfig.it;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -6,21 +6,24 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.random.RandomGenerator;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.NullMarked;
 
 /**
- * Free TCP ports on loopback. A replica may not listen on its port yet, or be down for a while, and tests run in several JVMs.
- * So a JVM reserves a port until it exits, by binding the UDP port with the same number.
+ * Free TCP ports on loopback. A server may start late or restart, and tests run in several JVMs. So a JVM reserves a port until
+ * it exits, by binding the UDP port with the same number.
  */
+@NullMarked
 public final class Ports {
-    // Below the ports that systems give to outgoing connections: one of those could take the port of a replica that is down.
+    // Below the ephemeral ports, which the system gives to outgoing connections and to servers that ask for port 0.
     private static final int FIRST = 15_000;
     private static final int LAST = 32_000;
+    private static final int ATTEMPTS = 1000;
     private static final Set<DatagramSocket> RESERVATIONS = ConcurrentHashMap.newKeySet();
 
     public static boolean isFree(int port) {
@@ -34,21 +37,18 @@ public final class Ports {
         }
     }
 
-    /** @return {@code count} different ones */
-    public static List<Integer> free(int count) {
-        RandomGenerator random = RandomGenerator.getDefault();
-        Set<Integer> tried = new TreeSet<>();
-        var free = new ArrayList<Integer>();
-        while (free.size() < count) {
-            int port = random.nextInt(FIRST, LAST);
-            if (tried.add(port) && reserve(port) && isFree(port)) {
-                free.add(port);
-            }
-            if (tried.size() > 1000) {
-                throw new IllegalStateException("no " + count + " free ports on loopback between " + FIRST + " and " + LAST);
+    public static int free() {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            int port = ThreadLocalRandom.current().nextInt(FIRST, LAST);
+            if (reserve(port) && isFree(port)) {
+                return port;
             }
         }
-        return List.copyOf(free);
+        throw new IllegalStateException("no free port on loopback between " + FIRST + " and " + LAST);
+    }
+
+    public static List<Integer> free(int count) {
+        return Stream.generate(Ports::free).limit(count).toList();
     }
 
     private static boolean reserve(int port) {
