@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 import jakarta.enterprise.event.Observes;
 
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,7 +25,12 @@ class FailedStartTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
             .withApplicationRoot(jar -> jar.addClasses(Failing.class, Ports.class, Remains.class, StoredState.class))
+            // A cluster of one would open no port.
+            .setBeforeAllCustomizer(() -> StoredState.write(DIRECTORY, "a", List.of("b"), Map.of()))
             .overrideRuntimeConfigKey("quarkus.raft-config.data-dir", DIRECTORY.toString())
+            .overrideRuntimeConfigKey("quarkus.raft-config.members", "a=127.0.0.1:" + PORT + ",b=127.0.0.1:" + Ports.free())
+            .overrideRuntimeConfigKey("quarkus.raft-config.peer.host", "127.0.0.1")
+            .overrideRuntimeConfigKey("quarkus.raft-config.peer.port", String.valueOf(PORT))
             .assertException(failure -> {
                 assertThat(failure).hasStackTraceContaining("the application's own fault");
                 Remains.assertNoThreads();
@@ -36,9 +44,9 @@ class FailedStartTest {
     }
 
     public static class Failing {
-        void start(@Observes StartupEvent event) {
-            if (Remains.threads().isEmpty()) {
-                throw new IllegalStateException("no node is there to be stopped");
+        void start(@Observes StartupEvent event, @ConfigProperty(name = "quarkus.raft-config.peer.port") int port) {
+            if (Remains.threads().isEmpty() || Ports.isFree(port)) {
+                throw new IllegalStateException("the node is not running or not listening");
             }
             throw new IllegalStateException("the application's own fault");
         }
