@@ -45,8 +45,8 @@ class Caches implements Shapes {
         report.add("tax.percent", () -> totals.tax("tea"));
         report.add("shipping.cents", () -> totals.shipping("tea"));
         report.add("rates.expiry", () -> {
-            put(rates);
-            return Uni.createFrom().voidItem().onItem().delayIt().by(LATER).map(it -> isPresent(rates)).await().indefinitely();
+            putAndOutlastExpiry(rates);
+            return isPresent(rates);
         });
     }
 
@@ -56,13 +56,15 @@ class Caches implements Shapes {
             if (written.getAndSet(true)) {
                 return isPresent(idle);
             }
-            put(idle);
+            putAndOutlastExpiry(idle);
             return false;
         });
     }
 
-    private static void put(Cache cache) {
+    /** Waits for the clock, because a read would remove the expired entry. */
+    private static void putAndOutlastExpiry(Cache cache) {
         cache.as(CaffeineCache.class).put("key", CompletableFuture.completedFuture("value"));
+        Uni.createFrom().voidItem().onItem().delayIt().by(LATER).await().indefinitely();
     }
 
     private static boolean isPresent(Cache cache) {

@@ -10,6 +10,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
 
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
@@ -18,6 +19,7 @@ import io.quarkus.scheduler.Scheduler;
 @Singleton
 class Jobs implements Shapes {
     private final CountDownLatch ticks = new CountDownLatch(2);
+    private final CountDownLatch firstReport = new CountDownLatch(1);
     private final AtomicInteger pausedRuns = new AtomicInteger();
     private final AtomicInteger reportRuns = new AtomicInteger();
 
@@ -26,7 +28,7 @@ class Jobs implements Shapes {
 
     @Override
     public void behavior(Report report) {
-        report.add("the scheduler runs", () -> ticks.await(1, TimeUnit.MINUTES));
+        report.add("the scheduler runs", this::awaitFirstRuns);
         report.add("report.every", () -> hoursUntilNextRun("report"));
         report.add("the nightly job", () -> scheduler.getScheduledJob("nightly"));
         report.add("the description of a job", () -> scheduler.getScheduledJob("report").getMethodDescription());
@@ -34,17 +36,22 @@ class Jobs implements Shapes {
 
     @Override
     public void state(Report report) {
-        report.add("the scheduler runs", () -> ticks.await(1, TimeUnit.MINUTES));
+        report.add("the scheduler runs", this::awaitFirstRuns);
         report.add("a job is paused", () -> scheduler.isPaused("paused"));
         report.add("runs of the paused job", pausedRuns::get);
         report.add("runs of the report", reportRuns::get);
+    }
+
+    private boolean awaitFirstRuns() throws InterruptedException {
+        return ticks.await(1, TimeUnit.MINUTES) && firstReport.await(1, TimeUnit.MINUTES);
     }
 
     private long hoursUntilNextRun(String job) {
         return Duration.between(Instant.now(), scheduler.getScheduledJob(job).getNextFireTime()).plusMinutes(30).toHours();
     }
 
-    void pause(@Observes @Priority(10) StartupEvent start) {
+    /** Runs before the observer that starts the scheduler. After that, the job could run at any moment. */
+    void pause(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE - 1) StartupEvent start) {
         scheduler.pause("paused");
     }
 
@@ -62,6 +69,7 @@ class Jobs implements Shapes {
     @Scheduled(identity = "report", every = "${report.every:1h}")
     void report() {
         reportRuns.incrementAndGet();
+        firstReport.countDown();
     }
 
     /** The zone has no value, which is fine while the job is off. */
