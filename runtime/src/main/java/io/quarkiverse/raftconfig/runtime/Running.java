@@ -153,7 +153,7 @@ record Running(Configured configured, PropertyUses uses, Keepers keepers, HeldVa
             node.node().runs(new LocalApplication(build, uses, answers,
                     () -> CompletableFuture.completedFuture(this).thenApplyAsync(Running::condition, workers),
                     booting.view(), parts(),
-                    booting.values().areAll() ? new TrialHealthMonitor(configured.liveValues()) : null));
+                    booting.values().areAll() ? TrialHealthMonitor.ofApplication(configured.liveValues()) : null));
             Loop.unlessStopped(() -> TypedSecrets.watch(node, booting.schema()));
         });
     }

@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,21 +31,34 @@ final class TrialHealthMonitor {
     private static final long THREAD_SECONDS = 10;
 
     private final ExecutorService thread = new ThreadPoolExecutor(0, 1, THREAD_SECONDS, TimeUnit.SECONDS,
-            new SynchronousQueue<>(), task -> NodeThreads.daemon("raft-config-trial", task));
-    private final List<Judge> always;
+            new LinkedBlockingQueue<>(), task -> NodeThreads.daemon("raft-config-trial", task));
+    /** Cleared before a sample completes. The thread becomes idle later, when the next sample may have been requested. */
+    private final AtomicBoolean isJudging = new AtomicBoolean();
+    private final Supplier<List<Judge>> judges;
 
-    TrialHealthMonitor(LiveValues values) {
-        this.always = List.of(new OfLiveValues(values));
+    TrialHealthMonitor(Supplier<List<Judge>> judges) {
+        this.judges = judges;
+    }
+
+    /** Asks each bean that is a {@link Judge}, and checks the live values. */
+    static TrialHealthMonitor ofApplication(LiveValues values) {
+        Judge ofValues = new OfLiveValues(values);
+        return new TrialHealthMonitor(
+                () -> Stream.concat(Stream.of(ofValues), Arc.container().select(Judge.class).stream()).toList());
     }
 
     /** See {@link io.quarkiverse.raftconfig.node.trial.Application#sampleHealth}. */
     CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
-        try {
-            return CompletableFuture.supplyAsync(() -> judge(now, phase), thread)
-                    .completeOnTimeout(hangs(now), LOOK_SECONDS_MAX, TimeUnit.SECONDS);
-        } catch (RejectedExecutionException e) {
+        if (isJudging.getAndSet(true)) {
             return CompletableFuture.completedFuture(hangs(now));
         }
+        return CompletableFuture.supplyAsync(() -> {
+            try {
+                return judge(now, phase);
+            } finally {
+                isJudging.set(false);
+            }
+        }, thread).completeOnTimeout(hangs(now), LOOK_SECONDS_MAX, TimeUnit.SECONDS);
     }
 
     private static HealthSample hangs(long now) {
@@ -51,12 +66,10 @@ final class TrialHealthMonitor {
     }
 
     private HealthSample judge(long now, Phase phase) {
-        List<Judge> judges = new ArrayList<>(always);
-        Arc.container().select(Judge.class).forEach(judges::add);
         List<String> looksAt = new ArrayList<>();
         String problem = null;
         boolean hasSeenWork = false;
-        for (Judge judge : judges) {
+        for (Judge judge : judges.get()) {
             // Each of them must see what is usual.
             String found = judge.problem(phase);
             problem = problem == null ? found : problem;
