@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.source;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +36,7 @@ final class LastValues implements ConfigSource {
     private final Supplier<SeenState> state;
     private final BooleanSupplier areNeeded;
     private final Map<String, Removed> removed = new ConcurrentHashMap<>();
-    /** The properties whose names SmallRye Config has cached, as they were then. */
+    /** The properties whose names SmallRye Config has cached or is about to cache, as they were then. */
     private volatile Map<String, Property> listed;
 
     private record Removed(Property last, long atNanos) {
@@ -57,8 +58,18 @@ final class LastValues implements ConfigSource {
         this.listed = listed;
     }
 
-    /** Called by one thread at a time, when SmallRye Config has cached the names of {@code now}. */
-    void namesTakenUp(Map<String, Property> now) {
+    /**
+     * Called by one thread at a time.
+     *
+     * @param cacheNames makes SmallRye Config cache the names of {@code now}
+     */
+    void updateNames(Map<String, Property> now, Runnable cacheNames) {
+        // A reader may find a new name as soon as it is cached, and a later write may have removed it already.
+        Map<String, Property> oldAndNew = new HashMap<>(listed);
+        oldAndNew.putAll(now);
+        listed = oldAndNew;
+        cacheNames.run();
+
         long nanos = System.nanoTime();
         removed.values().removeIf(it -> !it.isKept(nanos));
         listed.forEach((name, last) -> {

@@ -332,8 +332,7 @@ public final class RaftConfigSource implements ConfigSource {
     void refreshNames(SeenState state, SmallRyeConfig config) {
         if (mayShowOtherNames(state)) {
             Reading reading = new Reading(state);
-            read(reading, config::getLatestPropertyNames);
-            lastValues.namesTakenUp(shownIn(state));
+            lastValues.updateNames(shownIn(state), () -> read(reading, config::getLatestPropertyNames));
             namesRead = reading;
         }
     }

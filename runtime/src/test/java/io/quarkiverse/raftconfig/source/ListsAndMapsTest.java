@@ -12,14 +12,19 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -151,6 +156,32 @@ class ListsAndMapsTest {
     }
 
     @Test
+    void anElementHasALastValueBeforeItsNameIsCached() {
+        // given a thread that reads an element while SmallRye Config collects the names
+        AtomicReference<Runnable> onListing = new AtomicReference<>(() -> {
+        });
+        SmallRyeConfig config = config(new PropertiesConfigSource(Map.of(), "file", 250) {
+            @Override
+            public Set<String> getPropertyNames() {
+                Objects.requireNonNull(onListing.get()).run();
+                return Set.of();
+            }
+        });
+        List<Optional<String>> read = new ArrayList<>();
+        onListing.set(
+                () -> read.add(CompletableFuture.supplyAsync(() -> config.getOptionalValue("tags[0]", String.class)).join()));
+
+        // when the element is removed before its name is cached
+        put("tags[0]", "a");
+        SeenState withElement = States.seen(state);
+        put("tags[0]", null);
+        source.refreshNames(withElement, config);
+
+        // then it has a value already, so no reader finds the name without one
+        assertThat(read).containsOnly(Optional.of("a"));
+    }
+
+    @Test
     void noReadFailsWhileElementsComeAndGo() throws Exception {
         // given readers in all ways, and a configuration that hears of each change a moment later
         put("tags[0]", "a");
@@ -166,17 +197,17 @@ class ListsAndMapsTest {
                     values.refreshNames(States.seen(state));
                 }
             });
-            List<Future<Integer>> readers = new ArrayList<>();
+            CountDownLatch reading = new CountDownLatch(2);
+            List<Future<?>> readers = new ArrayList<>();
             for (List<Supplier<?>> ways : List.of(lists(config), maps(config))) {
                 readers.add(threads.submit(() -> {
-                    int reads = 0;
-                    while (!notifier.isDone()) {
+                    reading.countDown();
+                    do {
                         ways.forEach(way -> assertThat(way.get()).isNotNull());
-                        reads++;
-                    }
-                    return reads;
+                    } while (!notifier.isDone());
                 }));
             }
+            assertThat(reading.await(60, TimeUnit.SECONDS)).isTrue();
 
             // when elements come and go
             while (state.published().lastApplied() < CHANGES) {
@@ -187,8 +218,8 @@ class ListsAndMapsTest {
 
             // then no reader has failed
             notifier.get(60, TimeUnit.SECONDS);
-            for (Future<Integer> reader : readers) {
-                assertThat(reader.get(60, TimeUnit.SECONDS)).isPositive();
+            for (Future<?> reader : readers) {
+                reader.get(60, TimeUnit.SECONDS);
             }
         } finally {
             threads.shutdownNow();
@@ -398,9 +429,13 @@ class ListsAndMapsTest {
     }
 
     private SmallRyeConfig config(Map<String, String> file) {
+        return config(new PropertiesConfigSource(file, "file", 250));
+    }
+
+    private SmallRyeConfig config(ConfigSource file) {
         SmallRyeConfig config = new SmallRyeConfigBuilder()
                 .addDefaultInterceptors()
-                .withSources(new PropertiesConfigSource(file, "file", 250))
+                .withSources(file)
                 .withSources(source, source.lastValues())
                 .build();
         source.refreshNames(States.seen(state), config);
