@@ -278,12 +278,13 @@ final class NodeLifecycle {
         }
         writeStatus();
         parts.waits().checkConditions();
+        snapshots.answerOrders();
         progress.update(applier.lastApplied(), host.core());
     }
 
     /** A node with a wrong state hands over the leadership, unless there is no other voter. */
     private void suspendIfStateIsWrong() {
-        snapshots.stepped();
+        snapshots.compareStateIfDue();
         Degradation obstacle = applier.obstacle();
         if (obstacle == null) {
             availability.resume();

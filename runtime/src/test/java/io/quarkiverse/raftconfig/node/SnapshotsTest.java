@@ -164,6 +164,18 @@ class SnapshotsTest {
     }
 
     @Test
+    void isInTheStatusWhenItsRequestIsAnswered() {
+        VirtualCluster cluster = VirtualCluster.running(3, 1);
+        NodeId follower = cluster.follower();
+        cluster.get(cluster.put(follower, "a", "1"));
+        RaftNode node = cluster.node(follower);
+
+        NodeStatus status = cluster.get(node.takeSnapshot(5_000).thenApply(last -> node.status()));
+
+        assertThat(status.snapshotIndex()).isEqualTo(status.lastApplied());
+    }
+
+    @Test
     void whoHasLeftKeepsWhatItHas() {
         // given a removed node whose snapshot has a membership without it
         VirtualCluster cluster = VirtualCluster.running(3, 1);

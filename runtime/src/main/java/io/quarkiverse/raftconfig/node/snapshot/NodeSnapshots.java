@@ -114,8 +114,12 @@ public final class NodeSnapshots extends NodePart implements CoreHost.SnapshotEf
     }
 
     /** To be called with every step. */
-    public void stepped() {
+    public void compareStateIfDue() {
         stateCheck.compareIfDue();
+    }
+
+    /** Completes the requests whose snapshot is taken. To be called with every step, after the status is written. */
+    public void answerOrders() {
         orders.checkConditions();
     }
 
