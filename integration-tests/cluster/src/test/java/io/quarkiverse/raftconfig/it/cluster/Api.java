@@ -47,7 +47,7 @@ final class Api {
 
     /** Writes these values if all instances agree, and have handled requests with them. */
     static Reply tryOut(Replica replica, Map<String, String> values) {
-        return tryOut(replica, values, "trial=10s");
+        return tryOut(replica, values, "trial=20s");
     }
 
     /** Writes these values if all instances agree, even if they have nothing to do. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassTemplate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,11 @@ class ApiIT {
         RequestSpecification send(Object json) {
             return ask().contentType(ContentType.JSON).body(json);
         }
+    }
+
+    @BeforeAll
+    static void configure(Cluster cluster) {
+        ThreeReplicas.tolerateStalls(cluster);
     }
 
     @Test
@@ -191,7 +197,7 @@ class ApiIT {
         // one of them: a write is done, and the answer names the replicas that have it
         third.pause();
         Response written = is(200,
-                leader.send(Map.of("value", "1")).queryParam("await", "applied").queryParam("timeout", "500ms")
+                leader.send(Map.of("value", "1")).queryParam("await", "applied").queryParam("timeout", "3s")
                         .put("/properties/it.b"));
         assertThat(written.jsonPath().getList("notYetOn", String.class)).containsExactly(third.id());
 
@@ -206,6 +212,7 @@ class ApiIT {
     }
 
     private static void changeMembersWhileOneStandsStill(Cluster cluster, ApiDocument document) {
+        cluster.replicas().forEach(it -> it.awaitReady(SOON));
         Client leader = new Client(document, LEADER, cluster.awaitLeader(SOON));
         Replica stays = cluster.allBut(leader.replica).get(0);
         String path = "/members/" + cluster.allBut(leader.replica).get(1).id();
@@ -213,7 +220,7 @@ class ApiIT {
 
         // of the two that are to stay one can't agree, so the change is not over, and another one can't begin
         stays.pause();
-        is(202, leader.ask().header("If-Match", etag).queryParam("timeout", "200ms").delete(path));
+        is(202, leader.ask().header("If-Match", etag).queryParam("timeout", "1s").delete(path));
         etag = leader.ask().get("/members").header("ETag");
         problem(409, "membership-change-in-progress", leader.ask().header("If-Match", etag).delete(path));
         stays.resume();

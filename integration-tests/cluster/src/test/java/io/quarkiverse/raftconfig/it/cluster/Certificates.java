@@ -58,7 +58,7 @@ final class Certificates {
     /** Whether there is a program to create them. If not, prints that: Maven counts skipped tests and gives no reason. */
     static boolean canBeMade() {
         try {
-            if (run(Path.of("."), List.of("openssl", "version")).waitFor() == 0) {
+            if (new ProcessBuilder("openssl", "version").start().waitFor() == 0) {
                 return true;
             }
         } catch (IOException e) {
@@ -116,9 +116,10 @@ final class Certificates {
 
     private String read(List<String> command) {
         try {
-            Process process = run(directory, command);
-            process.getOutputStream().write('\n');
-            process.getOutputStream().flush();
+            // A file, because a write to a pipe fails if the process has ended already.
+            Path input = Files.writeString(file("input"), "\n");
+            Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectInput(input.toFile())
+                    .redirectErrorStream(true).start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!process.waitFor(10, TimeUnit.SECONDS) || (process.exitValue() != 0 && !command.contains("s_client"))) {
                 throw new IllegalStateException(String.join(" ", command) + " failed: " + output);
@@ -130,9 +131,5 @@ final class Certificates {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while openssl ran", e);
         }
-    }
-
-    private static Process run(Path directory, List<String> command) throws IOException {
-        return new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     }
 }

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.it.cluster;
 
 import java.util.List;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -16,6 +17,11 @@ class MoveToCertificatesIT {
 
     static boolean canMakeCertificates() {
         return Certificates.canBeMade();
+    }
+
+    @BeforeAll
+    static void configure(Cluster cluster) {
+        ThreeReplicas.tolerateStalls(cluster);
     }
 
     @Test

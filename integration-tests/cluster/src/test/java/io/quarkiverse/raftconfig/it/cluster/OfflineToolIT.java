@@ -33,6 +33,9 @@ class OfflineToolIT {
     void oneReplicaOfThreeBecomesAClusterOfItsOwn(Cluster cluster) throws Exception {
         // given three replicas with a value, all of them killed, of which two are lost
         Replica survivor = cluster.replicas().get(0);
+        Replica leader = cluster.awaitLeader(PATIENCE);
+        // Without this follower, the write needs the survivor's disk.
+        cluster.allBut(survivor).stream().filter(it -> it != leader).findFirst().orElseThrow().kill();
         write(survivor, "shop.banner", "what is left");
         cluster.replicas().forEach(Replica::kill);
         Path data = ThreeReplicas.directory(OfflineToolIT.class).resolve(survivor.id()).resolve("data");

@@ -161,8 +161,9 @@ class SharedStoreIT {
     @Test
     void aRemovalIsCheckedToo() {
         // given own values that hide shared ones which their application can't use, and an element of a mapping
-        operator.write("%orders.door.sign=1", "%orders.jobs.report=1h", "%billing.jobs.report=1h", "%reports.jobs.report=1h",
-                "%orders.hours.holidays.easter.opens=10", "%orders.hours.holidays.easter.closes=12");
+        accepted(operator.patch("await=applied", "%orders.door.sign=1", "%orders.jobs.report=1h", "%billing.jobs.report=1h",
+                "%reports.jobs.report=1h", "%orders.hours.holidays.easter.opens=10",
+                "%orders.hours.holidays.easter.closes=12"));
         operator.write("door.sign=banana", "jobs.report=banana");
 
         // then none of them can be removed alone

@@ -51,6 +51,7 @@ class StatefulSetIT {
                 Replica updated = three.get(2);
                 writes.goThrough(List.of(three.get(0)));
                 gone.kill();
+                awaitDisconnected(updated, gone);
                 updated.handle().destroy();
 
                 // then a learner first votes in the place of the lost pod: without the other voter, there would be no majority
@@ -62,8 +63,9 @@ class StatefulSetIT {
                 Cluster.delete(updated.dataDirectory());
                 updated.start();
                 updated.awaitReady(Cluster.START_TIMEOUT);
+                Awaitility.await().atMost(SOON)
+                        .untilAsserted(() -> assertThat(Fleet.voters(three.get(0))).contains(updated.id()));
                 awaitMembers(List.of(three.get(0)), 3, 1);
-                assertThat(Fleet.voters(three.get(0))).contains(updated.id());
                 writes.awaitMore(50);
                 writes.stop();
 
@@ -73,6 +75,11 @@ class StatefulSetIT {
                 more.forEach(writes::assertNothingLostAt);
             }
         }
+    }
+
+    private static void awaitDisconnected(Replica replica, Replica peer) {
+        Awaitility.await().atMost(SOON).until(() -> replica.status().json().path("peers").valueStream()
+                .noneMatch(it -> it.path("id").asText().equals(peer.id()) && it.required("connected").asBoolean()));
     }
 
     private static void awaitMembers(List<Replica> at, int voters, int learners) {

@@ -50,6 +50,11 @@ class ThreeReplicas
         return Path.of(required("cluster.directory"), test.getSimpleName());
     }
 
+    /** For a test that an election would fail. On a busy machine, a process can stand still for the default timeout. */
+    static void tolerateStalls(Cluster unstarted) {
+        unstarted.replicas().forEach(it -> it.set("quarkus.raft-config.election-timeout", "4s"));
+    }
+
     static String required(String property) {
         String value = System.getProperty(property);
         if (value == null) {

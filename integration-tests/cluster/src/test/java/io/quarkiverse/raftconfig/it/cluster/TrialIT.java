@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ class TrialIT {
     private static final String PATIENT = "50s";
     private static final String FOLLOWER = "follower-";
     private static final int REPLICAS = 5;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     /** So that a value can end the process. */
     private static final List<String> JVM = Stream.concat(Cluster.SMALL_JVM.stream(), Stream.of("-XX:+ExitOnOutOfMemoryError"))
             .toList();
@@ -116,10 +114,11 @@ class TrialIT {
 
     /** Waits until everybody can pay as before. Returns the replicas that have failed payments meanwhile. */
     private Map<String, String> awaitOldValues() {
-        List<Replica> gone = all.stream().filter(it -> !it.isAlive()).toList();
-        gone.forEach(Replica::start);
-        gone.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
-        Awaitility.await().atMost(PATIENCE).ignoreException(UncheckedIOException.class).untilAsserted(() -> {
+        Awaitility.await().atMost(Cluster.START_TIMEOUT).ignoreException(UncheckedIOException.class).untilAsserted(() -> {
+            // The first process that ends stops the trial. Another one may end later.
+            List<Replica> gone = all.stream().filter(it -> !it.isAlive()).toList();
+            gone.forEach(Replica::start);
+            gone.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
             for (Replica replica : all) {
                 assertThat(replica.get("/shop/config/payment.address").body()).isEqualTo(service.good());
                 assertThat(replica.get("/shop/config/payment.timeout").body()).isEqualTo(PATIENT);
