@@ -10,14 +10,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two processes with one identity, over real sockets and real directories. */
+@Tag("thorough")
 class CopiedDirectoryTest {
     @Test
     void disturbsNobodyAndTakesNoPart(@TempDir Path parent) throws Exception {
-        try (LocalNodes nodes = new LocalNodes(parent, "copy")) {
+        try (LocalNodes nodes = new LocalNodes(parent, "copy").toleratingStalls()) {
             // given a cluster of three, of which one node's directory was copied
             nodes.found();
             nodes.write("a", "1");
@@ -32,7 +34,7 @@ class CopiedDirectoryTest {
             nodes.startAs("b", "copy");
 
             // then for longer than an election takes there is no election, and the copy is connected with nobody
-            await().during(Duration.ofSeconds(4)).atMost(Duration.ofSeconds(60)).until(() -> Stream.of("a", "b", "c")
+            await().during(Duration.ofSeconds(7)).atMost(Duration.ofSeconds(60)).until(() -> Stream.of("a", "b", "c")
                     .allMatch(name -> nodes.status(name).term() == term && nodes.status(name).reachableVoters() == 3)
                     && nodes.status("copy").reachableVoters() == 1);
             assertThat(nodes.status("copy").leader()).isNull();

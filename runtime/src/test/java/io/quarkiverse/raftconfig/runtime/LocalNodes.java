@@ -37,6 +37,7 @@ final class LocalNodes implements AutoCloseable {
     private final String host;
     private final SortedMap<String, RunningNode> nodes = new TreeMap<>();
     private final SortedMap<String, Integer> ports = new TreeMap<>();
+    private final Map<String, String> sharedSettings = new HashMap<>();
 
     /** @param others have a port and a directory too */
     LocalNodes(Path parent, String... others) {
@@ -48,6 +49,12 @@ final class LocalNodes implements AutoCloseable {
         this.parent = parent;
         this.host = host;
         Stream.concat(MEMBERS.stream(), Stream.of(others)).forEach(name -> ports.put(name, Ports.free()));
+    }
+
+    /** For a test that an election would fail. On a busy machine, a thread can stand still for the default timeout. */
+    LocalNodes toleratingStalls() {
+        sharedSettings.put("election-timeout", "3s");
+        return this;
     }
 
     /** All members at once: founding needs all. */
@@ -123,6 +130,7 @@ final class LocalNodes implements AutoCloseable {
     private RunningNode begin(LaunchMode launchMode, String nodeId, String name, Map<String, String> others) {
         Map<String, String> settings = new HashMap<>(Map.of("node-id", nodeId, "data-dir", directory(name).toString(),
                 "peer.host", host, "peer.port", String.valueOf(ports.get(name))));
+        settings.putAll(sharedSettings);
         settings.putAll(others);
         return NodeStart.start(TestSettings.read(launchMode, settings));
     }

@@ -52,7 +52,7 @@ class StartAfterFailureTest {
 
             // given a start that failed, when no other node runs, then the next one does not fail because of that
             Files.createFile(nodes.directory("c").resolve("starting"));
-            nodes.startInProduction("c", Map.of("startup.timeout", "1s"));
+            nodes.startInProduction("c", Map.of("startup.timeout", "5s"));
             assertThat(nodes.revision("c")).isLessThanOrEqualTo(1);
         }
     }

@@ -90,7 +90,7 @@ class WriteSpansTest {
 
     @BeforeAll
     static void start() throws Exception {
-        nodes = new LocalNodes(parent);
+        nodes = new LocalNodes(parent).toleratingStalls();
         nodes.found();
         nodes.write("a", "first");
         for (String name : NAMES) {

@@ -210,7 +210,7 @@ class FeedTransportTest {
         // then the links still work
         for (FeedNode.End end : List.of(follower, inPlainText)) {
             FeedNode at = end == follower ? source : plain;
-            FeedNode.End first = at.accepted.get(0);
+            FeedNode.End first = accepted(at);
             first.send(new byte[] { 5 });
             soon().untilAsserted(() -> assertThat(end.frames).containsExactly(new byte[] { 5 }));
             assertThat(end.events).isEmpty();

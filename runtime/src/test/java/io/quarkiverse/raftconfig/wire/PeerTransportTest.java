@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.ThreadsOfNodes;
@@ -498,9 +499,10 @@ class PeerTransportTest {
     }
 
     @Test
+    @Tag("thorough")
     void keepsAConnectionOnWhichAPeerHasNothingToSay() {
-        // given two nodes that close a connection after a second of silence
-        WireSettings settings = WireSettings.of("127.0.0.1", 0, 100, 1000);
+        // given two nodes that close a connection after three seconds of silence
+        WireSettings settings = WireSettings.of("127.0.0.1", 0, 100, 3000);
         TransportNode a = make("a", settings).open();
         nodes.add(a);
         TransportNode b = make("b", settings).open();
@@ -514,9 +516,9 @@ class PeerTransportTest {
         long start = System.nanoTime();
         soon().pollInterval(Duration.ofMillis(50)).until(() -> {
             a.send(heartbeat);
-            return System.nanoTime() - start > Duration.ofSeconds(2).toNanos();
+            return System.nanoTime() - start > Duration.ofSeconds(6).toNanos();
         });
-        soon().until(() -> System.nanoTime() - start > Duration.ofSeconds(4).toNanos());
+        soon().until(() -> System.nanoTime() - start > Duration.ofSeconds(12).toNanos());
 
         // then they still use the same connection
         assertThat(idOfConnection(a, b)).isEqualTo(connection);

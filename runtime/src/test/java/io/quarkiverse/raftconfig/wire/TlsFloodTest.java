@@ -122,7 +122,7 @@ class TlsFloodTest {
         @Override
         public void run() {
             long start = System.nanoTime();
-            for (long now = start; now - start < FLOOD_NANOS; now = System.nanoTime()) {
+            for (long now = start; now - start < FLOOD_NANOS || opened.get() <= PER_SECOND; now = System.nanoTime()) {
                 if (opened.get() < (now - start) * PER_SECOND / 1_000_000_000L) {
                     open();
                 } else {

@@ -38,7 +38,7 @@ class SmokeTest {
     void writersGetTheirWritesAcknowledged(@TempDir Path directory) {
         // when a few writers have written for a moment to three nodes
         try (var cluster = InProcessCluster.start(directory, true)) {
-            var result = Writers.run(8, Duration.ofMillis(100), Duration.ofMillis(900), cluster::write);
+            var result = Writers.run(8, Duration.ZERO, Duration.ofSeconds(1), cluster::write);
 
             // then they were heard, all of them
             assertThat(result.count()).isPositive();
@@ -63,10 +63,14 @@ class SmokeTest {
         // given a store that answers the first writes late, and at once from then on
         var late = new CompletableFuture<Void>();
         long begin = System.nanoTime();
-        try (var writes = PacedWrites.start(1000, 1,
-                (writer, name, value) -> late.isDone() ? CompletableFuture.completedFuture(null) : late)) {
+        var firstWriteNanos = new CompletableFuture<Long>();
+        try (var writes = PacedWrites.start(1000, 1, (writer, name, value) -> {
+            firstWriteNanos.complete(System.nanoTime());
+            return late.isDone() ? CompletableFuture.completedFuture(null) : late;
+        })) {
             // when the first have waited for a while
-            await().atMost(ONE_MINUTE).until(() -> System.nanoTime() - begin > Duration.ofMillis(100).toNanos());
+            await().atMost(ONE_MINUTE)
+                    .until(() -> System.nanoTime() - firstWriteNanos.join() > Duration.ofMillis(100).toNanos());
             late.complete(null);
 
             // then it prints how long

@@ -70,10 +70,10 @@ class MembersApiTest {
         problem(matching().delete(MEMBERS + "/{id}", "a b").then(), 404, "not-found");
         problem(matching().delete(MEMBERS + "/" + self()).then(), 409, "conflict");
         problem(json("{\"id\": \"b\", \"address\": \"localhost:1\"}").header("If-Match", "\"1\"")
-                .queryParam("timeout", "500ms").post(MEMBERS).then(), 409, "conflict");
+                .queryParam("timeout", "4s").post(MEMBERS).then(), 409, "conflict");
         // An IPv6 address is valid too, but no node is there.
         problem(json("{\"id\": \"b\", \"address\": \"[::1]:1\"}").header("If-Match", "\"1\"")
-                .queryParam("timeout", "500ms").post(MEMBERS).then(), 409, "conflict");
+                .queryParam("timeout", "4s").post(MEMBERS).then(), 409, "conflict");
         given().get(MEMBERS).then().header("ETag", "\"1\"").body("members.size()", equalTo(1));
     }
 

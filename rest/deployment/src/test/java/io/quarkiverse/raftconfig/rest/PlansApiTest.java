@@ -46,7 +46,7 @@ class PlansApiTest {
     @Test
     void aSaleEndsByItself() {
         put("sale", "0");
-        given().contentType("text/plain").body("20").queryParam("until", "2s").put(PROPERTY, "sale").then().statusCode(200)
+        given().contentType("text/plain").body("20").queryParam("until", "4s").put(PROPERTY, "sale").then().statusCode(200)
                 .body("value", equalTo("20")).body("planned.kind", equalTo("END")).body("planned.value", equalTo("0"));
         await().atMost(ONE_MINUTE).untilAsserted(() -> when().get(PROPERTY, "sale").then().body("value", equalTo("0")));
         when().get(API + "plans").then().statusCode(200).body("plans", empty());

@@ -253,7 +253,7 @@ class RequiredTrialsTest {
         store.put("shop.timeout", "1000");
 
         // when a value is tried, and is to end soon after that
-        by("ben").contentType("text/plain").body("500").put(TIMEOUT + "?trial=10s&unjudged=accept&until=1s").then()
+        by("ben").contentType("text/plain").body("500").put(TIMEOUT + "?trial=10s&unjudged=accept&until=5s").then()
                 .statusCode(200)
                 .body("value", equalTo("500")).body("trial.fine", equalTo(1)).body("planned.value", equalTo("1000"));
 

@@ -101,7 +101,7 @@ class SecretsApiTest {
     }
 
     private static List<String> filesWith(String text) throws IOException {
-        try (Stream<Path> files = Files.walk(DIRECTORY)) {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
             return files.filter(Files::isRegularFile).filter(it -> has(it, text)).map(it -> it.getFileName().toString())
                     .toList();
         }

@@ -79,10 +79,10 @@ class TrialApiTest {
         }
     }
 
-    /** The first request of a test may take long. */
+    /** The first request of a test may take long, and the last write of the previous test may still be on its way. */
     @BeforeEach
     void open() {
-        assertThat(pay()).isEqualTo("1000");
+        await().atMost(ONE_MINUTE).until(() -> pay().equals("1000"));
     }
 
     @Test

@@ -21,12 +21,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
@@ -45,6 +48,14 @@ class WatchApiTest {
                     jar -> jar.addClasses(Times.class, EventReader.class, EventReader.Event.class, LargeChange.class))
             .overrideRuntimeConfigKey("quarkus.raft-config.limits.watches", "" + WATCHES_MAX)
             .overrideRuntimeConfigKey("quarkus.raft-config.history.revisions", "" + HISTORY);
+
+    @Inject
+    ConfigClient client;
+
+    @BeforeEach
+    void awaitTheEndOfEarlierWatches() {
+        Awaitility.await().atMost(ONE_MINUTE).pollDelay(Duration.ZERO).until(() -> client.openWatches() == 0);
+    }
 
     @Test
     void theStateComesFirstAndThenEachTransaction() {
@@ -229,7 +240,7 @@ class WatchApiTest {
     void theNumberOfWatchesIsLimited() {
         List<EventReader> readers = new ArrayList<>();
         try {
-            // given the maximum number of watches; those of other tests may still be ending
+            // given the maximum number of watches
             for (int i = 0; i < WATCHES_MAX; i++) {
                 readers.add(openWhenThereIsRoom());
             }

@@ -91,10 +91,11 @@ class ConfigEventsTest {
         long other = store.put("other", "x").revision();
         long both = store.apply(Changes.none().put("shop.discount", "2").put("other", "y")).revision();
 
-        await().atMost(ONE_MINUTE).until(() -> listeners.last(listeners.all) == both);
-        assertThat(revisions(listeners.all)).containsExactly(discount, name, other, both);
-        assertThat(revisions(listeners.discount)).containsExactly(discount, both);
-        assertThat(revisions(listeners.shop)).containsExactly(discount, name, both);
+        await().atMost(ONE_MINUTE).untilAsserted(() -> {
+            assertThat(revisions(listeners.all)).containsExactly(discount, name, other, both);
+            assertThat(revisions(listeners.discount)).containsExactly(discount, both);
+            assertThat(revisions(listeners.shop)).containsExactly(discount, name, both);
+        });
     }
 
     @Test
@@ -228,7 +229,8 @@ class ConfigEventsTest {
         }
 
         void onChangeAsync(@ObservesAsync ConfigChanged event) {
-            if (fails) {
+            // The marker that precedes each test may arrive late.
+            if (fails && event.change("shop.discount").isPresent()) {
                 failures.incrementAndGet();
                 throw new AssertionError("an error");
             }
@@ -241,8 +243,10 @@ class ConfigEventsTest {
         volatile CountDownLatch busy = new CountDownLatch(0);
 
         void onChange(@ObservesAsync ConfigChanged event) throws InterruptedException {
+            // The test replaces the latch as soon as it sees the event.
+            CountDownLatch current = busy;
             heard.add(event);
-            busy.await();
+            current.await();
         }
     }
 }

@@ -106,7 +106,7 @@ class DisabledTest {
     @Test
     void thereIsNoSourceThreadOrDirectory() {
         assertThat(config.getConfigSources()).noneMatch(source -> source.getName().equals("raft-config"));
-        assertThat(Remains.threads()).isEmpty();
+        Remains.assertNoThreads();
         assertThat(Files.exists(DIRECTORY)).isFalse();
         Remains.assertPortIsFree(7420);
     }

@@ -77,15 +77,19 @@ class LiveValueTest {
                 .put("%test.shop.profiled", "replicated").put("%prod.shop.discount", "99"));
 
         // then live values return them, also through expressions, except where another source overrides them
-        await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(shop.discount.get()).isEqualTo(15));
-        assertThat(shop.sign.get()).isEqualTo("Plates & Saucers");
-        assertThat(shop.profiled.get()).isEqualTo("replicated");
+        await().atMost(ONE_MINUTE).untilAsserted(() -> {
+            assertThat(shop.discount.get()).isEqualTo(15);
+            assertThat(shop.sign.get()).isEqualTo("Plates & Saucers");
+            assertThat(shop.profiled.get()).isEqualTo("replicated");
+        });
         assertThat(shop.fixed.get()).isEqualTo("from above");
 
         // and when they are removed, then the default and the file are used again
         store.apply(Changes.none().remove("shop.discount").remove("shop.name"));
-        await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(shop.discount.get()).isZero());
-        assertThat(shop.sign.get()).isEqualTo("Cups & Saucers");
+        await().atMost(ONE_MINUTE).untilAsserted(() -> {
+            assertThat(shop.discount.get()).isZero();
+            assertThat(shop.sign.get()).isEqualTo("Cups & Saucers");
+        });
     }
 
     @Test
@@ -96,9 +100,11 @@ class LiveValueTest {
         store.apply(Changes.none().put("shop.pause", "2s").put("shop.colours[0]", "red").put("shop.colours[1]", "blue")
                 .put("shop.stock.cup", "7"));
 
-        await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(shop.pause.get()).contains(Duration.ofSeconds(2)));
-        assertThat(shop.colours.get()).containsExactly("red", "blue");
-        assertThat(shop.stock.get()).isEqualTo(Map.of("saucer", 1, "cup", 7));
+        await().atMost(ONE_MINUTE).untilAsserted(() -> {
+            assertThat(shop.pause.get()).contains(Duration.ofSeconds(2));
+            assertThat(shop.colours.get()).containsExactly("red", "blue");
+            assertThat(shop.stock.get()).isEqualTo(Map.of("saucer", 1, "cup", 7));
+        });
     }
 
     @Test
@@ -149,8 +155,8 @@ class LiveValueTest {
 
         // and when it is a number again, then the value is live again
         store.put("currency.rate", "3");
-        await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(shop.rate.get()).isEqualTo(3));
-        assertThat(shop.rate.isStale()).isFalse();
+        await().atMost(ONE_MINUTE).until(() -> !shop.rate.isStale());
+        assertThat(shop.rate.get()).isEqualTo(3);
     }
 
     @Test

@@ -33,14 +33,14 @@ class PlannedChangesTest {
     @Test
     void aChangeBeginsAndEndsByItself() {
         store.put("shop.discount-percent", "5");
-        Instant begin = Instant.now().plusSeconds(1);
-        store.put("shop.discount-percent", "20", WriteOptions.DEFAULTS.withAt(begin).withUntil(begin.plusSeconds(2)));
+        Instant begin = Instant.now().plusSeconds(5);
+        store.put("shop.discount-percent", "20", WriteOptions.DEFAULTS.withAt(begin).withUntil(begin.plusSeconds(5)));
         assertThat(discount()).isEqualTo(5);
 
         await().atMost(ONE_MINUTE).until(() -> discount() == 20);
         assertThat(Instant.now()).isAfterOrEqualTo(begin);
         await().atMost(ONE_MINUTE).until(() -> discount() == 5);
-        assertThat(Instant.now()).isAfterOrEqualTo(begin.plusSeconds(2));
+        assertThat(Instant.now()).isAfterOrEqualTo(begin.plusSeconds(5));
         assertThat(store.planned("")).isEmpty();
     }
 

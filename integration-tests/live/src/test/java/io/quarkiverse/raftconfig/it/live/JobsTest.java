@@ -122,8 +122,10 @@ class JobsTest {
 
         List<Instant> ticks = successesOf("tick");
         Instant last = ticks.get(ticks.size() - 1);
-        assertThat(ticks).doesNotHaveDuplicates().containsAll(successesOf("control").stream()
-                .filter(it -> it.getEpochSecond() % seconds == 0 && it.isAfter(first) && it.isBefore(last)).toList());
+        List<Instant> expected = successesOf("control").stream()
+                .filter(it -> it.getEpochSecond() % seconds == 0 && it.isAfter(first) && it.isBefore(last)).toList();
+        // An earlier run may end after a later one.
+        await().untilAsserted(() -> assertThat(successesOf("tick")).doesNotHaveDuplicates().containsAll(expected));
     }
 
     @Test

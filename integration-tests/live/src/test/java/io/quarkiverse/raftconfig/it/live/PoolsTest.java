@@ -39,7 +39,12 @@ class PoolsTest {
         assertThat(Api.set("quarkus.datasource.jdbc.acquisition-timeout", "50ms")).isEqualTo("live");
         assertThat(Api.set("quarkus.datasource.jdbc.max-size", "1")).isEqualTo("live");
         await().until(() -> limits(orders).maxSize() == 1);
-        orders.flush(AgroalDataSource.FlushMode.ALL);
+        // Connections above the maximum are closed when they return.
+        await().ignoreExceptionsInstanceOf(SQLException.class).until(() -> {
+            try (Connection connection = orders.getConnection()) {
+                return sessions(connection) == 1;
+            }
+        });
 
         try (Connection first = await().ignoreExceptions().until(orders::getConnection, it -> true)) {
             // then a second caller times out
@@ -47,7 +52,7 @@ class PoolsTest {
 
             // until the pool may grow
             Api.set("quarkus.datasource.jdbc.max-size", "2");
-            await().untilAsserted(() -> orders.getConnection().close());
+            await().ignoreExceptionsInstanceOf(SQLException.class).untilAsserted(() -> orders.getConnection().close());
             assertThat(first.isValid(1)).isTrue();
         }
         assertThat(limits(archive).maxSize()).isEqualTo(3);

@@ -318,7 +318,7 @@ class SecuredApiTest {
     void aBearerTokenIsAsGoodAndAWatchEndsWithIt() {
         // given a program with a token that expires soon
         long begunNanos = System.nanoTime();
-        String token = SigningKey.token("price-robot", "sales", Duration.ofSeconds(3));
+        String token = SigningKey.token("price-robot", "sales", Duration.ofSeconds(6));
 
         // when it writes and watches
         assertThat(put(token, "pricing.x", "7").status()).isEqualTo(200);
@@ -327,7 +327,7 @@ class SecuredApiTest {
 
         // then the history has its name, and the watch ends when the token expires
         assertThat(events).contains("price-robot");
-        assertThat(Duration.ofNanos(System.nanoTime() - begunNanos)).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(10));
+        assertThat(Duration.ofNanos(System.nanoTime() - begunNanos)).isBetween(Duration.ofSeconds(4), Duration.ofSeconds(13));
         assertThat(API.get(ADMIN, "/properties/pricing.x").json().get("modifiedBy").textValue()).isEqualTo("price-robot");
         assertThat(API.get(token, "/status").status()).isEqualTo(401);
     }

@@ -162,7 +162,8 @@ class ClientsTest {
     void newCallsHaveTheNewTimeout() {
         write("quarkus.rest-client.bank.read-timeout", "50");
 
-        assertThatThrownBy(bank::slow).hasMessageContaining("timeout period of 50ms");
+        // The timeout also limits the time to connect, with another message.
+        assertThatThrownBy(bank::slow).hasMessageFindingMatch("timeout (period of 50ms|of 50 ms)");
     }
 
     @Test

@@ -55,10 +55,13 @@ class Jobs implements Shapes {
         scheduler.pause("paused");
     }
 
-    /** After its second run, the other jobs have had their chance. */
-    @Scheduled(every = "1s")
+    /** After its second run, the other jobs have had their chance. It then pauses: a run during the stop may log an error. */
+    @Scheduled(identity = "tick", every = "1s")
     void tick() {
         ticks.countDown();
+        if (ticks.getCount() == 0) {
+            scheduler.pause("tick");
+        }
     }
 
     @Scheduled(identity = "paused", every = "${paused.every:1s}")
