@@ -278,7 +278,7 @@ final class NodeLifecycle {
         }
         writeStatus();
         parts.waits().checkConditions();
-        snapshots.answerOrders();
+        snapshots.completeRequests();
         progress.update(applier.lastApplied(), host.core());
     }
 

@@ -32,7 +32,7 @@ final class TrialHealthMonitor {
 
     private final ExecutorService thread = new ThreadPoolExecutor(0, 1, THREAD_SECONDS, TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(), task -> NodeThreads.daemon("raft-config-trial", task));
-    /** Cleared before a sample completes. The thread becomes idle later, when the next sample may have been requested. */
+    /** Whether the checks are running. The thread is busy for a moment longer, so it is no sign of a hang. */
     private final AtomicBoolean isJudging = new AtomicBoolean();
     private final Supplier<List<Judge>> judges;
 

@@ -51,7 +51,7 @@ final class LocalNodes implements AutoCloseable {
         Stream.concat(MEMBERS.stream(), Stream.of(others)).forEach(name -> ports.put(name, Ports.free()));
     }
 
-    /** For a test that an election would fail. On a busy machine, a thread can stand still for the default timeout. */
+    /** Raises the election timeout, so that a short stall on a busy machine causes no election. */
     LocalNodes toleratingStalls() {
         sharedSettings.put("election-timeout", "3s");
         return this;

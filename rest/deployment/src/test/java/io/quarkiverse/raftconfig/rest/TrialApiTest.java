@@ -79,7 +79,7 @@ class TrialApiTest {
         }
     }
 
-    /** The first request of a test may take long, and the last write of the previous test may still be on its way. */
+    /** The first request of a test may take long, and the application may not use the previous test's last write yet. */
     @BeforeEach
     void open() {
         await().atMost(ONE_MINUTE).until(() -> pay().equals("1000"));

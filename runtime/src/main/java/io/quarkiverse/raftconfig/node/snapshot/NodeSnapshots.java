@@ -119,7 +119,7 @@ public final class NodeSnapshots extends NodePart implements CoreHost.SnapshotEf
     }
 
     /** Completes the requests whose snapshot is taken. To be called with every step, after the status is written. */
-    public void answerOrders() {
+    public void completeRequests() {
         orders.checkConditions();
     }
 

@@ -88,14 +88,14 @@ class FaultsIT {
             long term = term(cluster);
             fault.run();
 
-            // when that lasts for many elections' time
+            // when the fault lasts for several election timeouts
             Set<String> leaders = watchLeaders(cluster, WATCH);
-            // After a split vote, the election takes longer than that.
+            // After a split vote, the election may still be in progress.
             Reply written = other.putWithin(PATIENCE, "shop." + what, "while it lasts");
             network.heal();
             cluster.awaitLeader(SOON);
 
-            // then there was one election at most, and the others went on with a leader that they can hear
+            // then the leader changed once at most, and the others went on with a leader that they can hear
             System.out.printf("%s leader: leaders by term %s, term %d before and %d after%n", what, leaders, term,
                     term(cluster));
             assertThat(leaders).as("leaders by term").hasSizeLessThanOrEqualTo(2);

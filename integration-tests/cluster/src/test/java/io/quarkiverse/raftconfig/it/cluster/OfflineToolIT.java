@@ -34,7 +34,7 @@ class OfflineToolIT {
         // given three replicas with a value, all of them killed, of which two are lost
         Replica survivor = cluster.replicas().get(0);
         Replica leader = cluster.awaitLeader(PATIENCE);
-        // Without this follower, the write needs the survivor's disk.
+        // A follower is killed first, so that the write commits only after the survivor has stored it.
         cluster.allBut(survivor).stream().filter(it -> it != leader).findFirst().orElseThrow().kill();
         write(survivor, "shop.banner", "what is left");
         cluster.replicas().forEach(Replica::kill);

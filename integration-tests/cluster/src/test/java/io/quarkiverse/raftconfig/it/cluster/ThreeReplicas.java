@@ -50,7 +50,7 @@ class ThreeReplicas
         return Path.of(required("cluster.directory"), test.getSimpleName());
     }
 
-    /** For a test that an election would fail. On a busy machine, a process can stand still for the default timeout. */
+    /** Raises the election timeout, so that a short stall on a busy machine causes no election. */
     static void tolerateStalls(Cluster unstarted) {
         unstarted.replicas().forEach(it -> it.set("quarkus.raft-config.election-timeout", "4s"));
     }
