@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,20 +31,20 @@ final class TrialHealthMonitor {
     private static final long LOOK_SECONDS_MAX = 3;
     private static final long THREAD_SECONDS = 10;
 
-    private final ExecutorService thread = new ThreadPoolExecutor(0, 1, THREAD_SECONDS, TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(), task -> NodeThreads.daemon("raft-config-trial", task));
-    /** Whether the checks are running. The thread is busy for a moment longer, so it is no sign of a hang. */
+    private final ExecutorService thread;
+    /** Whether the checks are running. A busy thread does not show that: it becomes idle a moment after they end. */
     private final AtomicBoolean isJudging = new AtomicBoolean();
     private final Supplier<List<Judge>> judges;
 
-    TrialHealthMonitor(Supplier<List<Judge>> judges) {
+    TrialHealthMonitor(ThreadFactory threads, Supplier<List<Judge>> judges) {
+        this.thread = new ThreadPoolExecutor(0, 1, THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
         this.judges = judges;
     }
 
     /** Asks each bean that is a {@link Judge}, and checks the live values. */
     static TrialHealthMonitor ofApplication(LiveValues values) {
         Judge ofValues = new OfLiveValues(values);
-        return new TrialHealthMonitor(
+        return new TrialHealthMonitor(task -> NodeThreads.daemon("raft-config-trial", task),
                 () -> Stream.concat(Stream.of(ofValues), Arc.container().select(Judge.class).stream()).toList());
     }
 
@@ -52,13 +53,10 @@ final class TrialHealthMonitor {
         if (isJudging.getAndSet(true)) {
             return CompletableFuture.completedFuture(hangs(now));
         }
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return judge(now, phase);
-            } finally {
-                isJudging.set(false);
-            }
-        }, thread).completeOnTimeout(hangs(now), LOOK_SECONDS_MAX, TimeUnit.SECONDS);
+        // The timeout completes a copy, because a future that is complete skips its action.
+        return CompletableFuture.supplyAsync(() -> judge(now, phase), thread)
+                .whenComplete((sample, failure) -> isJudging.set(false))
+                .copy().completeOnTimeout(hangs(now), LOOK_SECONDS_MAX, TimeUnit.SECONDS);
     }
 
     private static HealthSample hangs(long now) {

@@ -7,6 +7,7 @@ import static org.awaitility.Durations.ONE_MINUTE;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ import io.quarkiverse.raftconfig.trial.Judge.Phase;
 class TrialHealthMonitorTest {
     /** The monitor's thread waits until a test completes this. */
     private final CompletableFuture<List<Judge>> judges = new CompletableFuture<>();
-    private final TrialHealthMonitor monitor = new TrialHealthMonitor(judges::join);
+    private final TrialHealthMonitor monitor = new TrialHealthMonitor(Thread::new, judges::join);
 
     @Test
     void aSampleCanBeginAsSoonAsThePreviousOneHasEnded() {
@@ -52,6 +53,23 @@ class TrialHealthMonitorTest {
         // until the check returns
         judges.complete(List.of());
         await().atMost(ONE_MINUTE).until(() -> sample().toCompletableFuture().join().problem() == null);
+    }
+
+    @Test
+    @Tag("thorough")
+    void samplesGoOnIfTheThreadStartsAfterTheTimeout() {
+        // given a sample that has timed out before its thread began to work
+        Semaphore start = new Semaphore(0);
+        TrialHealthMonitor late = new TrialHealthMonitor(task -> new Thread(() -> {
+            start.acquireUninterruptibly();
+            task.run();
+        }), List::of);
+        assertThat(late.sampleHealth(0, Phase.TRYING).toCompletableFuture().join().problem()).contains("did not answer");
+
+        // when the thread begins, then the application is well again
+        start.release();
+        await().atMost(ONE_MINUTE)
+                .until(() -> late.sampleHealth(0, Phase.TRYING).toCompletableFuture().join().problem() == null);
     }
 
     private CompletionStage<HealthSample> sample() {
