@@ -267,7 +267,7 @@
                         <configuration>
                             <includes>
                                 <include>io/quarkiverse/raftconfig/history/**</include>
-                                <include>io/quarkiverse/raftconfig/node/**</include>
+                                <include>io/quarkiverse/raftconfig/cluster/node/**</include>
                                 <include>io/quarkiverse/raftconfig/sim/**</include>
                                 <include>released/data-*-temporary-secret.zip</include>
                             </includes>
@@ -466,9 +466,9 @@
                                     <forkCount>2</forkCount>
                                     <reportNameSuffix>other-digits</reportNameSuffix>
                                     <includes>
-                                        <include>**/store/DiskFormatTest.java</include>
-                                        <include>**/store/MapDbRaftStoreTest.java</include>
-                                        <include>**/store/OpeningTest.java</include>
+                                        <include>**/disk/DiskFormatTest.java</include>
+                                        <include>**/disk/MapDbRaftStoreTest.java</include>
+                                        <include>**/disk/OpeningTest.java</include>
                                         <include>**/tool/VerifyTest.java</include>
                                     </includes>
                                 </configuration>
@@ -508,18 +508,18 @@
                         </executions>
                         <configuration>
                             <targetClasses>
-                                <param>io.quarkiverse.raftconfig.core.*</param>
-                                <param>io.quarkiverse.raftconfig.name.*</param>
-                                <param>io.quarkiverse.raftconfig.state.*</param>
+                                <param>io.quarkiverse.raftconfig.raft.*</param>
+                                <param>io.quarkiverse.raftconfig.properties.name.*</param>
+                                <param>io.quarkiverse.raftconfig.properties.state.*</param>
                             </targetClasses>
                             <targetTests>
-                                <param>io.quarkiverse.raftconfig.core.*</param>
-                                <param>io.quarkiverse.raftconfig.name.*</param>
-                                <param>io.quarkiverse.raftconfig.state.*</param>
+                                <param>io.quarkiverse.raftconfig.raft.*</param>
+                                <param>io.quarkiverse.raftconfig.properties.name.*</param>
+                                <param>io.quarkiverse.raftconfig.properties.state.*</param>
                             </targetTests>
                             <excludedTestClasses>
                                 <!-- Takes seconds, which each survivor would cost. -->
-                                <param>io.quarkiverse.raftconfig.core.FoundingModelTest</param>
+                                <param>io.quarkiverse.raftconfig.raft.FoundingModelTest</param>
                             </excludedTestClasses>
                             <jvmArgs>
                                 <jvmArg>-Draft.seeds=5</jvmArg>
@@ -583,7 +583,7 @@
                                         <rule>
                                             <element>PACKAGE</element>
                                             <includes>
-                                                <include>io.quarkiverse.raftconfig.core</include>
+                                                <include>io.quarkiverse.raftconfig.raft</include>
                                             </includes>
                                             <limits>
                                                 <limit>

@@ -4,9 +4,9 @@ import java.util.List;
 
 import org.eclipse.microprofile.config.spi.Converter;
 
-import io.quarkiverse.raftconfig.schema.Declaration;
-import io.quarkiverse.raftconfig.schema.Trait;
-import io.quarkiverse.raftconfig.schema.ValueType;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkus.builder.item.MultiBuildItem;
 
 /**

@@ -17,9 +17,9 @@ import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.live.MayCopy;
-import io.quarkiverse.raftconfig.platform.HeldInjection;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.live.MayCopy;
+import io.quarkiverse.raftconfig.runtime.platform.HeldInjection;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.BeanDiscoveryFinishedBuildItem;

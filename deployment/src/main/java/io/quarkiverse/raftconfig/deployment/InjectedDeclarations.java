@@ -25,9 +25,9 @@ import org.jboss.jandex.Type;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
-import io.quarkiverse.raftconfig.schema.Declaration;
-import io.quarkiverse.raftconfig.schema.Trait;
-import io.quarkiverse.raftconfig.schema.ValueType;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkus.arc.processor.InjectionPointInfo;
 
 /** The property that a {@code @ConfigProperty} declares. */

@@ -6,7 +6,7 @@ import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.Type;
 
-import io.quarkiverse.raftconfig.schema.ValueType;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 
 /** Converts types of the index to types of the schema. */
 final class JandexTypes {

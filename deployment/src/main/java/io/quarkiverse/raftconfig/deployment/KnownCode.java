@@ -49,7 +49,7 @@ enum KnownCode {
             "io.opentelemetry.api.(trace.Tracer|metrics.Meter)", "io.quarkiverse.raftconfig.LiveValue"),
 
     /** Interceptors that keep nothing for one instance of a bean. Fault Tolerance keeps its state for a class and a method. */
-    INTERCEPTOR("io.quarkiverse.raftconfig.(live|platform|runtime|source).*", "io.smallrye.faulttolerance.*",
+    INTERCEPTOR("io.quarkiverse.raftconfig.runtime.*", "io.smallrye.faulttolerance.*",
             "io.quarkus.(narayana|security|hibernate|micrometer|opentelemetry|cache|resteasy).*",
             "io.quarkus.arc.impl.ActivateRequestContextInterceptor"),
 

@@ -21,9 +21,9 @@ import org.jboss.jandex.IndexView;
 import org.jboss.logging.Logger;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.live.StayingBeans;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
+import io.quarkiverse.raftconfig.runtime.live.StayingBeans;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.BeanInfo;

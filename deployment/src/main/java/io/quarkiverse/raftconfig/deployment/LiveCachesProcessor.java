@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.schema.ValueType;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.processor.DotNames;
 import io.quarkus.deployment.Capabilities;
@@ -54,8 +54,9 @@ public final class LiveCachesProcessor {
     void limits(RaftConfigBuildTimeConfig config, Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans,
             BuildProducer<RunTimeConfigurationDefaultBuildItem> defaults) {
         if (follow(config, capabilities)) {
-            beans.produce(AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.platform.LiveCaches")
-                    .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
+            beans.produce(
+                    AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.runtime.platform.LiveCaches")
+                            .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
             LIMITS.forEach(it -> defaults.produce(new RunTimeConfigurationDefaultBuildItem(PREFIX + it.name, it.never)));
         }
     }

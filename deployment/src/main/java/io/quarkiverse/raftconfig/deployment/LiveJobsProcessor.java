@@ -3,8 +3,8 @@ package io.quarkiverse.raftconfig.deployment;
 import org.jboss.jandex.DotName;
 import org.jboss.logging.Logger;
 
-import io.quarkiverse.raftconfig.platform.SchedulerInsides;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.platform.SchedulerInsides;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.UnremovableBeanBuildItem;
 import io.quarkus.arc.processor.DotNames;
@@ -21,7 +21,7 @@ import io.quarkus.deployment.builditem.nativeimage.ReflectiveClassBuildItem;
 public final class LiveJobsProcessor {
 
     private static final Logger LOG = Logger.getLogger(LiveJobsProcessor.class);
-    private static final String JOBS = "io.quarkiverse.raftconfig.platform.LiveJobs";
+    private static final String JOBS = "io.quarkiverse.raftconfig.runtime.platform.LiveJobs";
 
     /** Not with Quartz: it can store its jobs, and share them with other instances. */
     private static boolean areWanted(RaftConfigBuildTimeConfig config, Capabilities capabilities) {

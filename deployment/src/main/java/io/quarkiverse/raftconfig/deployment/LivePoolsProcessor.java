@@ -6,9 +6,9 @@ import java.util.Map;
 
 import org.jboss.jandex.DotName;
 
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.schema.ValueType;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.BeanInfo;
@@ -37,7 +37,7 @@ public final class LivePoolsProcessor {
     @BuildStep
     void bean(RaftConfigBuildTimeConfig config, Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
         if (follow(config, capabilities)) {
-            beans.produce(AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.platform.LivePools")
+            beans.produce(AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.runtime.platform.LivePools")
                     .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
         }
     }

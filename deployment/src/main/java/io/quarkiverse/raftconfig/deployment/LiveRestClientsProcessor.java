@@ -8,9 +8,9 @@ import org.jboss.jandex.MethodInfo;
 import org.jboss.jandex.Type;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.live.CountsCalls;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
+import io.quarkiverse.raftconfig.runtime.live.CountsCalls;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.processor.DotNames;
@@ -27,7 +27,7 @@ public final class LiveRestClientsProcessor {
     static final DotName REST_CLIENT = DotName.createSimple("org.eclipse.microprofile.rest.client.inject.RestClient");
     private static final String LISTENER = "org.eclipse.microprofile.rest.client.spi.RestClientListener";
     /** By its name: this class can't be loaded without the extension. */
-    private static final String CLIENTS = "io.quarkiverse.raftconfig.platform.LiveRestClients";
+    private static final String CLIENTS = "io.quarkiverse.raftconfig.runtime.platform.LiveRestClients";
 
     @BuildStep(onlyIf = RaftConfigEnabled.class)
     void restClients(RaftConfigBuildTimeConfig config, Capabilities capabilities, CombinedIndexBuildItem index,

@@ -8,7 +8,7 @@ import org.jboss.jandex.AnnotationInstance;
 
 import io.quarkiverse.raftconfig.runtime.DeployedLiveValues;
 import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
-import io.quarkiverse.raftconfig.schema.LiveValueExtractor;
+import io.quarkiverse.raftconfig.runtime.schema.LiveValueExtractor;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.InjectionPointTransformerBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;

@@ -19,10 +19,10 @@ import org.jboss.jandex.DotName;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.generation.Generation;
-import io.quarkiverse.raftconfig.schema.Declaration;
-import io.quarkiverse.raftconfig.schema.MappingRoot;
-import io.quarkiverse.raftconfig.schema.Trait;
-import io.quarkiverse.raftconfig.schema.ValueType;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigMapping.NamingStrategy;
 import io.smallrye.config.ConfigMappingInterface;

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.deployment;
 
-import static io.quarkiverse.raftconfig.settings.RaftConfigSettings.key;
+import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
 
 import java.util.LinkedHashMap;
 import java.util.List;

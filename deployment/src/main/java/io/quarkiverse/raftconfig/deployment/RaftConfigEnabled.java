@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.deployment;
 import java.lang.module.ModuleDescriptor;
 import java.util.function.BooleanSupplier;
 
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.builder.Version;
 import io.quarkus.runtime.configuration.ConfigurationException;
 

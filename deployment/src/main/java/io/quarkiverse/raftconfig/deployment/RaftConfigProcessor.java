@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
 import io.quarkiverse.raftconfig.runtime.RaftConfigSourceFactory;
 import io.quarkiverse.raftconfig.runtime.WithoutReplicatedValues;
 import io.quarkiverse.raftconfig.runtime.WithoutReplicatedValuesInterceptor;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.QualifierRegistrarBuildItem;
@@ -196,7 +196,8 @@ public final class RaftConfigProcessor {
                 Capability.AGROAL, "AgroalStart").forEach((capability, type) -> {
                     if (capabilities.isPresent(capability)) {
                         beans.produce(
-                                AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.platform." + type)
+                                AdditionalBeanBuildItem.builder()
+                                        .addBeanClass("io.quarkiverse.raftconfig.runtime.platform." + type)
                                         .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
                     }
                 });

@@ -11,9 +11,9 @@ import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.IndexView;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.schema.ValueType;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;

@@ -2,8 +2,8 @@ package io.quarkiverse.raftconfig.deployment;
 
 import java.util.List;
 
-import io.quarkiverse.raftconfig.schema.Declaration;
-import io.quarkiverse.raftconfig.schema.MappingRoot;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
 import io.quarkus.builder.item.SimpleBuildItem;
 
 /** What the application declares. */

@@ -11,12 +11,12 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jboss.jandex.IndexView;
 
-import io.quarkiverse.raftconfig.schema.Declaration;
-import io.quarkiverse.raftconfig.schema.MappingRoot;
-import io.quarkiverse.raftconfig.schema.SchemaText;
-import io.quarkiverse.raftconfig.schema.Trait;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
+import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.InjectionPointInfo;
 import io.quarkus.deployment.Capabilities;

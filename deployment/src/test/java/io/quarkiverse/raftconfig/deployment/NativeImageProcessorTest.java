@@ -32,11 +32,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.generation.Generation;
-import io.quarkiverse.raftconfig.schema.Declaration;
-import io.quarkiverse.raftconfig.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.schema.Schema;
-import io.quarkiverse.raftconfig.schema.SchemaText;
-import io.quarkiverse.raftconfig.source.ConfigRecipe;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
+import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
 import io.quarkus.builder.BuildContext;
 import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
 import io.quarkus.deployment.builditem.nativeimage.NativeImageResourceBuildItem;

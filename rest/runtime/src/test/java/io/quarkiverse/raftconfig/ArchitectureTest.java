@@ -32,13 +32,13 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 
-import io.quarkiverse.raftconfig.name.NameRules;
-import io.quarkiverse.raftconfig.state.ClearState;
-import io.quarkiverse.raftconfig.state.InternalNames;
-import io.quarkiverse.raftconfig.state.Proposal;
-import io.quarkiverse.raftconfig.state.PublishedState;
-import io.quarkiverse.raftconfig.state.SeenState;
-import io.quarkiverse.raftconfig.state.VisibleState;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /** Dependencies between packages. Each package names what it may import; what is not named is forbidden. */
 class ArchitectureTest {
@@ -46,6 +46,12 @@ class ArchitectureTest {
 
     /** The JDK, the null annotations, and the message interface: everywhere. */
     private static final List<String> EVERYWHERE = List.of("java..", "org.jspecify..", ROOT + ".log");
+
+    /** Each group uses only those before it. */
+    private static final List<String> GROUPS = List.of("raft", "properties", "cluster", "writes", "runtime");
+
+    /** Beside the groups. Users name classes of {@code health} and {@code tool}, so these can't move into one. */
+    private static final List<String> OTHERS = List.of("", "generation", "log", "health", "tool", "rest");
 
     private static final String MICROPROFILE_CONFIG = "org.eclipse.microprofile.config..";
     private static final String SMALLRYE_CONFIG = "io.smallrye.config..";
@@ -61,101 +67,103 @@ class ArchitectureTest {
     private static Map<String, List<String>> arrows() {
         Map<String, List<String>> arrows = new TreeMap<>();
         arrows.put("", List.of(MICROPROFILE_CONFIG, MUTINY, "jakarta.inject..", "jakarta.enterprise.."));
-        arrows.put(".core", List.of());
-        arrows.put(".codec", List.of(ours("core"), "javax.crypto.."));
-        arrows.put(".state", List.of(ROOT, ours("name"), "org.pcollections.."));
-        arrows.put(".name", List.of());
-        arrows.put(".usage", List.of());
-        arrows.put(".follow", List.of(ROOT, ours("name"), ours("core"), ours("codec"), ours("state"), ours("usage")));
-        arrows.put(".trial", List.of(ours("core"), ours("follow")));
-        arrows.put(".ports", List.of(ours("core"), ours("state"), ROOT));
-        List<String> node = List.of(ours("core"), ours("ports"), ours("state"), ROOT, "org.jboss.logging..");
-        arrows.put(".node.host", node);
-        arrows.put(".node.snapshot", and(node, "node.host"));
-        arrows.put(".node.membership", and(node, "node.host"));
-        arrows.put(".node.request", and(node, "node.host", "node.membership"));
-        arrows.put(".node.trial", and(node, "name", "follow", "trial", "usage"));
-        arrows.put(".node.feed", and(node, "node", "node.host", "node.trial", "follow", "codec"));
-        arrows.put(".node",
-                and(node, "node.host", "node.snapshot", "node.membership", "node.request", "node.trial", "follow", "trial"));
-        arrows.put(".store", List.of(ours("core"), ours("codec"), ours("ports"), "org.mapdb..", "kotlin..",
+        arrows.put(".raft", List.of());
+        arrows.put(".raft.codec", List.of(ours("raft"), "javax.crypto.."));
+        arrows.put(".properties", List.of());
+        arrows.put(".cluster", List.of());
+        arrows.put(".properties.state", List.of(ROOT, ours("properties.name"), "org.pcollections.."));
+        arrows.put(".properties.name", List.of());
+        arrows.put(".cluster.usage", List.of());
+        arrows.put(".cluster.follow", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"), ours("properties.state"), ours("cluster.usage")));
+        arrows.put(".cluster.trial", List.of(ours("raft"), ours("cluster.follow")));
+        arrows.put(".cluster.ports", List.of(ours("raft"), ours("properties.state"), ROOT));
+        List<String> node = List.of(ours("raft"), ours("cluster.ports"), ours("properties.state"), ROOT, "org.jboss.logging..");
+        arrows.put(".cluster.node.host", node);
+        arrows.put(".cluster.node.snapshot", and(node, "cluster.node.host"));
+        arrows.put(".cluster.node.membership", and(node, "cluster.node.host"));
+        arrows.put(".cluster.node.request", and(node, "cluster.node.host", "cluster.node.membership"));
+        arrows.put(".cluster.node.trial", and(node, "properties.name", "cluster.follow", "cluster.trial", "cluster.usage"));
+        arrows.put(".cluster.node.feed", and(node, "cluster.node", "cluster.node.host", "cluster.node.trial", "cluster.follow", "raft.codec"));
+        arrows.put(".cluster.node",
+                and(node, "cluster.node.host", "cluster.node.snapshot", "cluster.node.membership", "cluster.node.request", "cluster.node.trial", "cluster.follow", "cluster.trial"));
+        arrows.put(".cluster.disk", List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), "org.mapdb..", "kotlin..",
                 "org.jboss.logging.."));
         arrows.put(".generation", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression..",
                 "io.quarkus.arc", "io.quarkus.arc.runtime"));
-        arrows.put(".wire.tls", List.of(ours("core"), ours("codec"), ours("ports"), "io.vertx.core..", "io.netty..",
+        arrows.put(".cluster.wire.tls", List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), "io.vertx.core..", "io.netty..",
                 "javax.net.ssl..", "javax.security.auth..", "javax.crypto..", "io.quarkus.tls.runtime.config",
                 "org.jboss.logging.."));
-        arrows.put(".wire",
-                List.of(ours("wire.tls"), ours("core"), ours("codec"), ours("ports"), ours("generation"), "io.vertx..",
+        arrows.put(".cluster.wire",
+                List.of(ours("cluster.wire.tls"), ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("generation"), "io.vertx..",
                         "io.netty..",
                         "javax.net.ssl..", "javax.crypto..", "org.jboss.logging.."));
-        arrows.put(".secrets",
-                List.of(ROOT, ours("name"), ours("codec"), ours("state"), "javax.crypto..", "org.jboss.logging.."));
-        arrows.put(".node.call", and(node, "node", "node.trial", "follow"));
-        arrows.put(".write",
-                with(and(node, "name", "node", "node.call", "node.feed", "node.trial", "secrets", "follow", "trial", "usage"),
+        arrows.put(".properties.secrets",
+                List.of(ROOT, ours("properties.name"), ours("raft.codec"), ours("properties.state"), "javax.crypto..", "org.jboss.logging.."));
+        arrows.put(".cluster.node.call", and(node, "cluster.node", "cluster.node.trial", "cluster.follow"));
+        arrows.put(".writes",
+                with(and(node, "properties.name", "cluster.node", "cluster.node.call", "cluster.node.feed", "cluster.node.trial", "properties.secrets", "cluster.follow", "cluster.trial", "cluster.usage"),
                         MUTINY));
-        arrows.put(".client", with(and(node, "node", "node.call", "secrets", "write", "source"), MUTINY));
-        arrows.put(".source",
-                List.of(ROOT, ours("name"), ours("state"), ours("ports"), ours("generation"), SMALLRYE_CONFIG,
+        arrows.put(".writes.client", with(and(node, "cluster.node", "cluster.node.call", "properties.secrets", "writes"), MUTINY));
+        arrows.put(".runtime.source",
+                List.of(ROOT, ours("properties.name"), ours("properties.state"), ours("cluster.ports"), ours("writes.client"), ours("generation"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, "jakarta.annotation.."));
-        arrows.put(".schema",
-                List.of(ROOT, ours("name"), ours("source"), ours("state"), ours("usage"), ours("generation"), SMALLRYE_CONFIG,
+        arrows.put(".runtime.schema",
+                List.of(ROOT, ours("properties.name"), ours("runtime.source"), ours("properties.state"), ours("cluster.usage"), ours("generation"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, VALIDATION,
                         "io.smallrye.common.net..", "org.pcollections..", "io.smallrye.common.expression..",
                         "io.quarkus.arc.impl..", "io.quarkus.runtime"));
-        arrows.put(".live",
-                List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("state"), ours("trial"), SMALLRYE_CONFIG,
+        arrows.put(".runtime.live",
+                List.of(ROOT, ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("properties.state"), ours("cluster.trial"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG,
                         MUTINY, "io.quarkus.arc..", "jakarta.."));
-        arrows.put(".platform",
-                List.of(ROOT, ours("name"), ours("schema"), ours("source"), ours("live"), MUTINY, "io.quarkus.cache..",
+        arrows.put(".runtime.platform",
+                List.of(ROOT, ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("runtime.live"), MUTINY, "io.quarkus.cache..",
                         SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                         "org.eclipse.microprofile.rest.client..", "org.eclipse.microprofile.faulttolerance..", "io.quarkus.arc",
                         ours("generation"), "jakarta..", "io.quarkus.scheduler..",
                         "com.cronutils..",
                         "io.quarkus.smallrye.faulttolerance..", "io.smallrye.faulttolerance..", "io.quarkus.agroal..",
                         "io.agroal.."));
-        arrows.put(".settings",
+        arrows.put(".runtime.settings",
                 and(List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, "io.quarkus.runtime..",
                         "io.quarkus.tls.runtime.config"),
-                        "core", "codec", "name", "state", "ports", "secrets", "write", "source", "wire", "wire.tls"));
+                        "raft", "raft.codec", "properties.name", "properties.state", "cluster.ports", "properties.secrets", "writes", "runtime.source", "cluster.wire", "cluster.wire.tls"));
         arrows.put(".rest.generation", List.of("io.vertx.core..", "io.vertx.ext.web..", "io.netty.channel.."));
-        List<String> http = List.of(ROOT, ours("name"), ours("client"), ours("write"), ours("core"), ours("state"), MUTINY,
+        List<String> http = List.of(ROOT, ours("properties.name"), ours("writes.client"), ours("writes"), ours("raft"), ours("properties.state"), MUTINY,
                 "jakarta.ws.rs..",
                 "io.vertx.core..",
                 "io.vertx.ext.web..", "com.fasterxml.jackson..");
         arrows.put(".rest.http",
-                with(and(http, "node", "ports", "source", "rest.generation"), "jakarta.inject.."));
+                with(and(http, "cluster.node", "cluster.ports", "runtime.source", "rest.generation"), "jakarta.inject.."));
         arrows.put(".rest.access", with(and(http, "rest.http"), MICROPROFILE_CONFIG, "jakarta.inject..",
                 // Who calls: only Quarkus knows.
                 "io.quarkus.security..", "io.quarkus.vertx.http.runtime.security.."));
         arrows.put(".rest.files", with(and(http, "rest.http"), "org.yaml.snakeyaml.."));
         arrows.put(".rest.stream", and(http, "rest.http", "rest.access", "rest.generation"));
-        arrows.put(".rest.spring", and(http, "rest.http", "rest.access", "source"));
+        arrows.put(".rest.spring", and(http, "rest.http", "rest.access", "runtime.source"));
         arrows.put(".rest.cluster",
-                and(http, "rest.http", "rest.access", "node", "node.trial", "ports", "follow", "source", "schema", "secrets"));
+                and(http, "rest.http", "rest.access", "cluster.node", "cluster.node.trial", "cluster.ports", "cluster.follow", "runtime.source", "runtime.schema", "properties.secrets"));
         arrows.put(".rest",
                 with(and(http, "rest.http", "rest.access", "rest.files", "rest.stream", "rest.spring", "rest.cluster",
-                        "rest.generation", "node", "node.trial", "ports", "follow", "trial", "source", "schema", "usage",
-                        "secrets"),
+                        "rest.generation", "cluster.node", "cluster.node.trial", "cluster.ports", "cluster.follow", "cluster.trial", "runtime.source", "runtime.schema", "cluster.usage",
+                        "properties.secrets"),
                         MICROPROFILE_CONFIG, "jakarta.inject..", "jakarta.annotation.."));
         arrows.put(".health",
-                List.of(ours("node"), ours("ports"), ours("core"), ours("trial"), ours("settings"),
+                List.of(ours("cluster.node"), ours("cluster.ports"), ours("raft"), ours("cluster.trial"), ours("runtime.settings"),
                         "org.eclipse.microprofile.health..", "io.vertx.core..", "io.vertx.ext.web",
                         "io.quarkus.vertx.http.runtime.filters",
                         "io.smallrye.health..", MUTINY, "jakarta.json..", "io.quarkus.arc..", "jakarta.inject..",
                         "jakarta.enterprise.."));
-        arrows.put(".tool", List.of(ours("core"), ours("codec"), ours("state"), ours("store"), ours("ports"), ours("wire.tls"),
+        arrows.put(".tool", List.of(ours("raft"), ours("raft.codec"), ours("properties.state"), ours("cluster.disk"), ours("cluster.ports"), ours("cluster.wire.tls"),
                 ROOT));
         arrows.put(".log", List.of("org.jboss.logging.."));
         // The wiring knows the parts and Quarkus, but no bytes, no library of a part, and not the insides of a node.
         arrows.put(".runtime",
                 and(List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, MUTINY, "io.quarkus..", "jakarta..", "io.vertx.core",
                         "io.micrometer..", "io.opentelemetry..", "org.jboss.logging.."),
-                        "settings", "name", "core", "state", "follow", "trial", "ports", "node", "node.feed", "node.trial",
-                        "store", "wire", "wire.tls", "secrets", "client", "write", "node.call", "source", "schema", "live",
-                        "usage", "health", "tool"));
+                        "runtime.settings", "properties.name", "raft", "properties.state", "cluster.follow", "cluster.trial", "cluster.ports", "cluster.node", "cluster.node.feed", "cluster.node.trial",
+                        "cluster.disk", "cluster.wire", "cluster.wire.tls", "properties.secrets", "writes.client", "writes", "cluster.node.call", "runtime.source", "runtime.schema", "runtime.live",
+                        "cluster.usage", "health", "tool"));
         return arrows;
     }
 
@@ -179,11 +187,11 @@ class ArchitectureTest {
     @Test
     void nobodyInterruptsAnother() {
         // given those that wait for a stage on the caller's thread, or for a fold, and set its flag again
-        Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.RunningNode", ROOT + ".runtime.NodeStart", ROOT + ".wire.VertxLoop",
-                ROOT + ".client.BlockingConfigStore", ROOT + ".client.BlockingWatch", ROOT + ".store.JournaledVolume",
-                ROOT + ".live.ConfigContext",
+        Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.RunningNode", ROOT + ".runtime.NodeStart", ROOT + ".cluster.wire.VertxLoop",
+                ROOT + ".writes.client.BlockingConfigStore", ROOT + ".writes.client.BlockingWatch", ROOT + ".cluster.disk.JournaledVolume",
+                ROOT + ".runtime.live.ConfigContext",
                 // It interrupts a thread of its own, which runs a constructor of the application.
-                ROOT + ".live.Round");
+                ROOT + ".runtime.live.Round");
 
         // then nobody else interrupts a thread, and nobody all threads of a pool
         List<String> calls = new ArrayList<>();
@@ -197,6 +205,22 @@ class ArchitectureTest {
             }
         }
         assertThat(calls).isEmpty();
+    }
+
+    @Test
+    void eachGroupUsesOnlyThoseBeforeIt() {
+        for (int i = 0; i < GROUPS.size() - 1; i++) {
+            String[] later = Stream.concat(GROUPS.stream().skip(i + 1), Stream.of("health", "tool", "rest"))
+                    .map(it -> ours(it + "..")).toArray(String[]::new);
+            noClasses().that().resideInAPackage(ours(GROUPS.get(i) + "..")).should().dependOnClassesThat()
+                    .resideInAnyPackage(later).check(MAIN);
+        }
+    }
+
+    @Test
+    void everyOtherPackageIsInAGroup() {
+        assertThat(MAIN.stream().map(it -> it.getPackageName().substring(ROOT.length()).replaceFirst("\\.(\\w+).*", "$1"))
+                .distinct().filter(it -> !OTHERS.contains(it))).containsExactlyInAnyOrderElementsOf(GROUPS);
     }
 
     @Test
@@ -220,15 +244,15 @@ class ArchitectureTest {
 
     @Test
     void theAlgorithmsKnowNoTimeThreadOrFile() {
-        pure(ours("core")).check(MAIN);
-        pure(ours("follow")).check(MAIN);
-        pure(ours("trial")).check(MAIN);
+        pure(ours("raft")).check(MAIN);
+        pure(ours("cluster.follow")).check(MAIN);
+        pure(ours("cluster.trial")).check(MAIN);
     }
 
     /** All nodes must compute the same state, whatever their settings are. */
     @Test
     void theStateKnowsNoRulesForNames() {
-        noClasses().that().resideInAPackage(ours("state")).should().dependOnClassesThat().areAssignableTo(NameRules.class)
+        noClasses().that().resideInAPackage(ours("properties.state")).should().dependOnClassesThat().areAssignableTo(NameRules.class)
                 .check(MAIN);
     }
 
@@ -236,7 +260,7 @@ class ArchitectureTest {
     @Test
     void nothingThatFacesClientsOrTheApplicationReadsTheStoredState() {
         Set<String> withoutNames = Set.of("visible", "revision", "repairs", "sizeBytes");
-        noClasses().that().resideInAnyPackage(ours("rest.."), ours("client"), ours("source"), ours("schema"), ours("health"))
+        noClasses().that().resideInAnyPackage(ours("rest.."), ours("writes.client"), ours("runtime.source"), ours("runtime.schema"), ours("health"))
                 .should().accessTargetWhere(DescribedPredicate.describe("internal names",
                         (JavaAccess<?> access) -> access.getTargetOwner().isEquivalentTo(InternalNames.class)
                                 || (access.getTargetOwner().isEquivalentTo(PublishedState.class)
@@ -258,8 +282,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheStoreKnowsMapDb() {
-        noClasses().that().resideOutsideOfPackage(ours("store"))
+    void onlyTheDiskKnowsMapDb() {
+        noClasses().that().resideOutsideOfPackage(ours("cluster.disk"))
                 .should().dependOnClassesThat().resideInAPackage("org.mapdb..").check(MAIN);
     }
 
@@ -369,7 +393,7 @@ class ArchitectureTest {
     }
 
     private static ArchRule acyclic(String root) {
-        return slices().matching(root + ".(*)..").should().beFreeOfCycles();
+        return slices().matching(root + ".(**)").should().beFreeOfCycles();
     }
 
     private static ArchRule noJavaSerialization() {

@@ -2,14 +2,14 @@ package io.quarkiverse.raftconfig.health;
 
 import java.util.Set;
 
-import io.quarkiverse.raftconfig.ports.NodeStatus;
-import io.quarkiverse.raftconfig.settings.RaftConfigSettings.Health.Readiness;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 
 /** The data for the health checks. Never blocks. */
 public interface NodeHealth {
     NodeStatus status();
 
-    /** As {@link io.quarkiverse.raftconfig.node.Node#ageMillis}. */
+    /** As {@link io.quarkiverse.raftconfig.cluster.node.Node#ageMillis}. */
     long ageMillis();
 
     /** Whether the application is shutting down. */

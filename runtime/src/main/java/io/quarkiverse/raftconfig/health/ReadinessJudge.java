@@ -9,7 +9,7 @@ import jakarta.json.JsonObject;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.trial.Judge;
+import io.quarkiverse.raftconfig.cluster.trial.Judge;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ManagedContext;
 import io.smallrye.health.SmallRyeHealth;

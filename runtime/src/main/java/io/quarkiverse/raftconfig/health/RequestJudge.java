@@ -11,8 +11,8 @@ import jakarta.inject.Singleton;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.trial.Judge;
-import io.quarkiverse.raftconfig.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.trial.Judge;
+import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;

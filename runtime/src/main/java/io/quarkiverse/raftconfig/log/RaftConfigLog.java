@@ -18,9 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 @MessageLogger(projectCode = "RAFTCFG", length = 5)
 public interface RaftConfigLog extends BasicLogger {
-    RaftConfigLog LOG = Logger.getMessageLogger(MethodHandles.lookup(), RaftConfigLog.class, "io.quarkiverse.raftconfig");
+    /** Operators name this category and those below it in their settings. So a category stays when its class moves. */
+    String CATEGORY = "io.quarkiverse.raftconfig";
 
-    String AUDIT_CATEGORY = "io.quarkiverse.raftconfig.audit";
+    RaftConfigLog LOG = Logger.getMessageLogger(MethodHandles.lookup(), RaftConfigLog.class, CATEGORY);
+
+    String AUDIT_CATEGORY = CATEGORY + ".audit";
 
     /** Who did what. Its own category, so that it can be written to its own file. */
     RaftConfigLog AUDIT = Logger.getMessageLogger(MethodHandles.lookup(), RaftConfigLog.class, AUDIT_CATEGORY);

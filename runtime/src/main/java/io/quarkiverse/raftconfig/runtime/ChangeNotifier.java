@@ -16,9 +16,9 @@ import io.quarkiverse.raftconfig.OnProperty;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.client.CoalescingTask;
-import io.quarkiverse.raftconfig.ports.Loop;
-import io.quarkiverse.raftconfig.state.SeenState;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
 
 /**
  * Notifies one group of observers of each revision, in order. Like a watch, it reads from the history and queues nothing. If

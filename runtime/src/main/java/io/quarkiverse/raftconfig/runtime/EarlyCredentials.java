@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import static io.quarkiverse.raftconfig.settings.RaftConfigSettings.key;
+import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -10,12 +10,12 @@ import java.util.concurrent.CompletionException;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.node.NodeThreads;
-import io.quarkiverse.raftconfig.wire.tls.PeerCredentials;
-import io.quarkiverse.raftconfig.wire.tls.PeerTls;
-import io.quarkiverse.raftconfig.wire.tls.SecretCredentials;
-import io.quarkiverse.raftconfig.wire.tls.TlsFiles;
+import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
+import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFiles;
+import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
 /**

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.name.NameRules;
-import io.quarkiverse.raftconfig.name.PropertyName;
-import io.quarkiverse.raftconfig.state.VisibleState;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /**
  * Which replicated properties may have prevented a start of the application, for the log: names only, no values.

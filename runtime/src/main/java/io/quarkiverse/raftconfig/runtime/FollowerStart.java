@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import static io.quarkiverse.raftconfig.settings.RaftConfigSettings.key;
+import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,23 +14,23 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.follow.FeedStatus;
+import io.quarkiverse.raftconfig.cluster.disk.FollowedState;
+import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
+import io.quarkiverse.raftconfig.cluster.node.Cleanups;
+import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
+import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.name.NameRules;
-import io.quarkiverse.raftconfig.node.Cleanups;
-import io.quarkiverse.raftconfig.node.NodeThreads;
-import io.quarkiverse.raftconfig.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.ports.WorkTimes;
-import io.quarkiverse.raftconfig.secrets.Encryption;
-import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
-import io.quarkiverse.raftconfig.settings.Settings;
-import io.quarkiverse.raftconfig.state.MalformedStateException;
-import io.quarkiverse.raftconfig.state.StepReader;
-import io.quarkiverse.raftconfig.store.FollowedState;
-import io.quarkiverse.raftconfig.wire.TcpFeedTransport;
-import io.quarkiverse.raftconfig.wire.VertxLoop;
-import io.quarkiverse.raftconfig.wire.tls.PeerSecurity;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.state.StepReader;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.runtime.settings.Settings;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
 /** Starts a node that follows others ({@code follow}). It needs no data directory, and keeps its state if it has one. */

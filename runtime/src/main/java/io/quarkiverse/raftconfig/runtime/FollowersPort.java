@@ -8,24 +8,24 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.node.Cleanups;
-import io.quarkiverse.raftconfig.node.RaftNode;
-import io.quarkiverse.raftconfig.node.call.CallingThread;
-import io.quarkiverse.raftconfig.node.call.NodeCalls;
-import io.quarkiverse.raftconfig.node.feed.MemberFeed;
-import io.quarkiverse.raftconfig.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.ports.WorkTimes;
-import io.quarkiverse.raftconfig.secrets.Encryption;
-import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
-import io.quarkiverse.raftconfig.settings.Settings;
-import io.quarkiverse.raftconfig.wire.TcpFeedTransport;
-import io.quarkiverse.raftconfig.wire.VertxLoop;
-import io.quarkiverse.raftconfig.wire.tls.PeerCredentials;
-import io.quarkiverse.raftconfig.write.ApplicationChecks;
-import io.quarkiverse.raftconfig.write.CheckedFollowersWrites;
-import io.quarkiverse.raftconfig.write.WriteValidator;
-import io.quarkiverse.raftconfig.write.Writer;
+import io.quarkiverse.raftconfig.cluster.node.Cleanups;
+import io.quarkiverse.raftconfig.cluster.node.RaftNode;
+import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
+import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.feed.MemberFeed;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
+import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.runtime.settings.Settings;
+import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.Writer;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
 /**

@@ -9,19 +9,19 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.follow.Inquiry;
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.schema.Usages;
-import io.quarkiverse.raftconfig.source.Shadows;
-import io.quarkiverse.raftconfig.source.StalePlace;
-import io.quarkiverse.raftconfig.state.ClearState;
-import io.quarkiverse.raftconfig.state.HypotheticalState;
-import io.quarkiverse.raftconfig.state.Transaction.Change;
-import io.quarkiverse.raftconfig.usage.Description;
-import io.quarkiverse.raftconfig.usage.FailedPlace;
-import io.quarkiverse.raftconfig.usage.Finding;
-import io.quarkiverse.raftconfig.usage.Usage;
-import io.quarkiverse.raftconfig.write.StartAfterWrite;
+import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
+import io.quarkiverse.raftconfig.cluster.usage.Description;
+import io.quarkiverse.raftconfig.cluster.usage.FailedPlace;
+import io.quarkiverse.raftconfig.cluster.usage.Finding;
+import io.quarkiverse.raftconfig.cluster.usage.Usage;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.source.StalePlace;
+import io.quarkiverse.raftconfig.writes.StartAfterWrite;
 
 /**
  * The checks of one {@link Inquiry} by the application on this node. They use the same code as its own writes. May block.

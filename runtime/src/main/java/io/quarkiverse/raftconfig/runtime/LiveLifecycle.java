@@ -12,10 +12,10 @@ import jakarta.interceptor.Interceptor;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.live.ConfigContext;
-import io.quarkiverse.raftconfig.live.LiveUpdates;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig;
-import io.quarkiverse.raftconfig.settings.RaftConfigBuildTimeConfig.Live;
+import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
+import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;

@@ -19,7 +19,7 @@ public @interface LiveValueOf {
     @Nonbinding
     String name();
 
-    /** The type as a text of {@link io.quarkiverse.raftconfig.schema.ValueType}. */
+    /** The type as a text of {@link io.quarkiverse.raftconfig.runtime.schema.ValueType}. */
     @Nonbinding
     String type();
 

@@ -12,8 +12,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
-import io.quarkiverse.raftconfig.schema.ValueType;
-import io.quarkiverse.raftconfig.source.LiveValues;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
+import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.inject.ConfigProducerUtil;
 

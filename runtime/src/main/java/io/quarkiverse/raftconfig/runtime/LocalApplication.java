@@ -7,17 +7,17 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.follow.Build;
-import io.quarkiverse.raftconfig.follow.Frame;
-import io.quarkiverse.raftconfig.follow.Inquiry;
-import io.quarkiverse.raftconfig.follow.Instances;
-import io.quarkiverse.raftconfig.follow.Reply;
-import io.quarkiverse.raftconfig.node.trial.Application;
-import io.quarkiverse.raftconfig.ports.RejectedValues;
-import io.quarkiverse.raftconfig.schema.PropertyUses;
-import io.quarkiverse.raftconfig.source.LiveParts;
-import io.quarkiverse.raftconfig.trial.HealthSample;
-import io.quarkiverse.raftconfig.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
+import io.quarkiverse.raftconfig.cluster.follow.Instances;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.node.trial.Application;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
+import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 
 /**
  * The application on this node, which other nodes ask before they write.

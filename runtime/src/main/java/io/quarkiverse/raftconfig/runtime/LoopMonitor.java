@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
 
 /**
  * Checks whether an event loop still runs tasks, without blocking. Each check puts a task on the loop, unless one is waiting

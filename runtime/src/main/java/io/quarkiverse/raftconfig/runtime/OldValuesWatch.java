@@ -18,12 +18,12 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.inject.Singleton;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.follow.Instances;
-import io.quarkiverse.raftconfig.live.ConfigContext;
-import io.quarkiverse.raftconfig.ports.Loop;
-import io.quarkiverse.raftconfig.schema.OldValues;
-import io.quarkiverse.raftconfig.source.StalePlace;
-import io.quarkiverse.raftconfig.state.SeenState;
+import io.quarkiverse.raftconfig.cluster.follow.Instances;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
+import io.quarkiverse.raftconfig.runtime.schema.OldValues;
+import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InjectableContext;

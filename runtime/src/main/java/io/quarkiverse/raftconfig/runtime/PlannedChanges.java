@@ -11,13 +11,13 @@ import jakarta.inject.Singleton;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.client.ConfigClient;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.Role;
-import io.quarkiverse.raftconfig.ports.Loop;
-import io.quarkiverse.raftconfig.ports.NodeListener;
-import io.quarkiverse.raftconfig.state.PublishedState;
-import io.quarkiverse.raftconfig.write.DuePlans;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.writes.DuePlans;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.StartupEvent;
 

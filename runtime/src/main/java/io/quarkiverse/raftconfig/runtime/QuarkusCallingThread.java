@@ -7,9 +7,9 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import io.quarkiverse.raftconfig.node.NodeThreads;
-import io.quarkiverse.raftconfig.node.call.CallingThread;
-import io.quarkiverse.raftconfig.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
+import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.runtime.BlockingOperationControl;

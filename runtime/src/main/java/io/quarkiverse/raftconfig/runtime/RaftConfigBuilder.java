@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.source.NamesInterceptor;
-import io.quarkiverse.raftconfig.source.ReadsInterceptor;
+import io.quarkiverse.raftconfig.runtime.source.NamesInterceptor;
+import io.quarkiverse.raftconfig.runtime.source.ReadsInterceptor;
 import io.quarkus.runtime.configuration.ConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilder;
 

@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.name.NameRules;
-import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
-import io.quarkiverse.raftconfig.settings.StartupValues;
-import io.quarkiverse.raftconfig.source.LiveValues;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
+import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 
 /**
  * The one running node of this process. The node starts before any bean exists, so beans find it here. In dev mode this class

@@ -12,9 +12,9 @@ import jakarta.validation.Validator;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 import io.quarkiverse.raftconfig.health.RequestJudge;
-import io.quarkiverse.raftconfig.live.ConfigContext;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.ShutdownContext;

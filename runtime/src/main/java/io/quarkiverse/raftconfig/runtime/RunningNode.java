@@ -8,24 +8,24 @@ import java.util.concurrent.TimeoutException;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.client.ConfigClient;
+import io.quarkiverse.raftconfig.cluster.disk.LastStart;
+import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
+import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
 import io.quarkiverse.raftconfig.health.NodeHealth;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.name.NameRules;
-import io.quarkiverse.raftconfig.node.Cluster;
-import io.quarkiverse.raftconfig.node.Node;
-import io.quarkiverse.raftconfig.node.NodeThreads;
-import io.quarkiverse.raftconfig.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.ports.Loop;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
-import io.quarkiverse.raftconfig.ports.WorkTimes;
-import io.quarkiverse.raftconfig.secrets.Encryption;
-import io.quarkiverse.raftconfig.settings.RaftConfigSettings.Health.Readiness;
-import io.quarkiverse.raftconfig.settings.Settings;
-import io.quarkiverse.raftconfig.state.ClearState;
-import io.quarkiverse.raftconfig.store.LastStart;
-import io.quarkiverse.raftconfig.wire.VertxLoop;
-import io.quarkiverse.raftconfig.wire.tls.FileCredentials;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
+import io.quarkiverse.raftconfig.runtime.settings.Settings;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
 /** A node with its threads, data directory and port. Thread-safe. */
 public final class RunningNode implements NodeHealth, AutoCloseable {

@@ -7,12 +7,12 @@ import jakarta.annotation.Priority;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.name.LogLevel;
-import io.quarkiverse.raftconfig.name.LoggingSettings;
-import io.quarkiverse.raftconfig.name.NameRules;
-import io.quarkiverse.raftconfig.name.SecuritySettings;
-import io.quarkiverse.raftconfig.schema.References;
-import io.quarkiverse.raftconfig.source.RaftConfigSource;
+import io.quarkiverse.raftconfig.properties.name.LogLevel;
+import io.quarkiverse.raftconfig.properties.name.LoggingSettings;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
+import io.quarkiverse.raftconfig.runtime.schema.References;
+import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;

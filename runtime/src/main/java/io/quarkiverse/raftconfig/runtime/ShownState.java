@@ -10,17 +10,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.follow.Frame;
-import io.quarkiverse.raftconfig.node.Node;
-import io.quarkiverse.raftconfig.ports.NodeListener;
-import io.quarkiverse.raftconfig.secrets.Encryption;
-import io.quarkiverse.raftconfig.state.ClearState;
-import io.quarkiverse.raftconfig.state.CommandCodec;
-import io.quarkiverse.raftconfig.state.PublishedState;
-import io.quarkiverse.raftconfig.state.SeenState;
-import io.quarkiverse.raftconfig.state.Transaction;
-import io.quarkiverse.raftconfig.state.Transaction.Change;
-import io.quarkiverse.raftconfig.state.TrialOverlay;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
 
 /** What the application on this node sees: the applied state in clear text, and the values that it tries. Thread-safe. */
 final class ShownState {
@@ -56,7 +56,7 @@ final class ShownState {
         });
     }
 
-    /** See {@link io.quarkiverse.raftconfig.node.trial.Application#tries}. */
+    /** See {@link io.quarkiverse.raftconfig.cluster.node.trial.Application#tries}. */
     void tries(Frame.@Nullable Try values) {
         if (values == null || values.changes() == null) {
             tried.end(stored());

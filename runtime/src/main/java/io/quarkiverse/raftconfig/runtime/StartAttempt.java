@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
 
 /** Records whether the application has started with the values that it read, and explains a start that has failed. */
 final class StartAttempt {

@@ -5,13 +5,13 @@ import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.follow.FeedStatus;
+import io.quarkiverse.raftconfig.cluster.disk.FollowedState;
+import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.ports.Loop;
-import io.quarkiverse.raftconfig.state.StepWriter;
-import io.quarkiverse.raftconfig.store.FollowedState;
+import io.quarkiverse.raftconfig.properties.state.StepWriter;
+import io.quarkiverse.raftconfig.raft.Bytes;
 
 /** Writes the state of a follower to its data directory: soon after a change, but not after each one. Lives on the loop. */
 final class StateKeeper implements FollowerNode.Keeper {

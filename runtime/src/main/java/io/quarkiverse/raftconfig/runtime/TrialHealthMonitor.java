@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.node.NodeThreads;
-import io.quarkiverse.raftconfig.source.LiveValues;
-import io.quarkiverse.raftconfig.trial.HealthSample;
-import io.quarkiverse.raftconfig.trial.Judge;
-import io.quarkiverse.raftconfig.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
+import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
+import io.quarkiverse.raftconfig.cluster.trial.Judge;
+import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkus.arc.Arc;
 
 /**
@@ -48,7 +48,7 @@ final class TrialHealthMonitor {
                 () -> Stream.concat(Stream.of(ofValues), Arc.container().select(Judge.class).stream()).toList());
     }
 
-    /** See {@link io.quarkiverse.raftconfig.node.trial.Application#sampleHealth}. */
+    /** See {@link io.quarkiverse.raftconfig.cluster.node.trial.Application#sampleHealth}. */
     CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
         if (isJudging.getAndSet(true)) {
             return CompletableFuture.completedFuture(hangs(now));

@@ -21,10 +21,10 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
-import io.quarkiverse.raftconfig.node.NodeThreads;
-import io.quarkiverse.raftconfig.ports.TraceContext;
-import io.quarkiverse.raftconfig.ports.WriteTracer;
-import io.quarkiverse.raftconfig.state.Outcome;
+import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
+import io.quarkiverse.raftconfig.cluster.ports.TraceContext;
+import io.quarkiverse.raftconfig.cluster.ports.WriteTracer;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InstanceHandle;
 

@@ -8,8 +8,8 @@ import java.util.Queue;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.codec.HostAndPort;
-import io.quarkiverse.raftconfig.core.NodeId;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 
 /**
  * The parsed command line.

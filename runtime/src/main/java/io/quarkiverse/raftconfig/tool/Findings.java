@@ -11,22 +11,22 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.Entry;
-import io.quarkiverse.raftconfig.core.FoundingRecord;
-import io.quarkiverse.raftconfig.core.Membership;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.Payload;
-import io.quarkiverse.raftconfig.core.Position;
-import io.quarkiverse.raftconfig.core.Recovered;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.core.SnapshotPoint;
+import io.quarkiverse.raftconfig.cluster.disk.OfflineStore;
+import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
+import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.ports.Identity;
-import io.quarkiverse.raftconfig.ports.RaftStore;
-import io.quarkiverse.raftconfig.ports.StoreDamagedException;
-import io.quarkiverse.raftconfig.state.ConfigState;
-import io.quarkiverse.raftconfig.state.MalformedStateException;
-import io.quarkiverse.raftconfig.store.OfflineStore;
+import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
+import io.quarkiverse.raftconfig.raft.Entry;
+import io.quarkiverse.raftconfig.raft.FoundingRecord;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Payload;
+import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.raft.Recovered;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 
 /**
  * The content of a valid data directory.

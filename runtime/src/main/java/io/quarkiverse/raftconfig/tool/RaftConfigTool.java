@@ -10,12 +10,12 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.codec.SharedSecret;
-import io.quarkiverse.raftconfig.ports.StoreDamagedException;
-import io.quarkiverse.raftconfig.store.MapDbLibrary;
-import io.quarkiverse.raftconfig.store.OfflineStore;
+import io.quarkiverse.raftconfig.cluster.disk.MapDbLibrary;
+import io.quarkiverse.raftconfig.cluster.disk.OfflineStore;
+import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
+import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
+import io.quarkiverse.raftconfig.raft.codec.SharedSecret;
 import io.quarkiverse.raftconfig.tool.Arguments.WrongException;
-import io.quarkiverse.raftconfig.wire.tls.FollowToken;
 
 /**
  * The offline command line:

@@ -10,15 +10,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.quarkiverse.raftconfig.core.ClusterId;
-import io.quarkiverse.raftconfig.core.FeatureLevel;
-import io.quarkiverse.raftconfig.core.Membership;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.Position;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.core.SnapshotPoint;
-import io.quarkiverse.raftconfig.core.StorageId;
-import io.quarkiverse.raftconfig.store.OfflineStore;
+import io.quarkiverse.raftconfig.cluster.disk.OfflineStore;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.raft.SnapshotPoint;
+import io.quarkiverse.raftconfig.raft.StorageId;
 
 /**
  * Founds a new cluster of one from a surviving node's data. Properties, revision and stored outcomes stay. The cluster id and

@@ -21,7 +21,7 @@ sealed interface Judge {
         }
     }
 
-    /** @param method a test by its class below the root package and its method: {@code core.QuorumTest#ofABlank...} */
+    /** @param method a test by its class below the root package and its method: {@code raft.QuorumTest#ofABlank...} */
     record Test(String method, String says) implements Judge {
         @Override
         public String toString() {

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  * <pre>
  * 6: commits an entry of an earlier term by counting
  * caught by simulation, seed 17: Leader Completeness
- * caught by test core.CommitRuleTest#figure8: expected: 0L
+ * caught by test raft.CommitRuleTest#figure8: expected: 0L
  *
- * core/Leader.java
+ * raft/Leader.java
  * &lt;&lt;&lt;&lt;
  *         if (index &gt; node.commitIndex() &amp;&amp; node.log.termAt(index) == node.term()) {
  * ====

@@ -88,9 +88,9 @@ class MutantsTest {
     void aMutantThatIsNoneIsNotCaught() {
         Mutant none = Mutant.parse("none", """
                 0: nothing is wrong
-                caught by test core.QuorumTest#ofABlankMembershipNobodyDecides: nothing
+                caught by test raft.QuorumTest#ofABlankMembershipNobodyDecides: nothing
 
-                core/Quorum.java
+                raft/Quorum.java
                 <<<<
                         return count > voters.size() / 2;
                 ====
@@ -104,15 +104,15 @@ class MutantsTest {
     void aMutantThatNoLongerFitsIsNamed() {
         Mutant old = Mutant.parse("old", """
                 0: something was wrong once
-                caught by test core.QuorumTest#ofABlankMembershipNobodyDecides: nothing
+                caught by test raft.QuorumTest#ofABlankMembershipNobodyDecides: nothing
 
-                core/Quorum.java
+                raft/Quorum.java
                 <<<<
                         return count > voters.size() / 3;
                 ====
                 >>>>
                 """);
-        assertThatThrownBy(old::sources).hasMessageContaining("mutant old no longer fits core/Quorum.java")
+        assertThatThrownBy(old::sources).hasMessageContaining("mutant old no longer fits raft/Quorum.java")
                 .hasMessageContaining("voters.size() / 3");
     }
 }

@@ -35,16 +35,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.ports.FeedLink;
-import io.quarkiverse.raftconfig.settings.GivenNames;
-import io.quarkiverse.raftconfig.settings.TestSettings;
-import io.quarkiverse.raftconfig.wire.FeedSettings;
-import io.quarkiverse.raftconfig.wire.TcpFeedTransport;
-import io.quarkiverse.raftconfig.wire.VertxLoop;
-import io.quarkiverse.raftconfig.wire.tls.FileCredentials;
-import io.quarkiverse.raftconfig.wire.tls.PeerSecurity;
-import io.quarkiverse.raftconfig.wire.tls.PeerTls;
+import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
+import io.quarkiverse.raftconfig.cluster.wire.FeedSettings;
+import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
+import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
+import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.runtime.settings.GivenNames;
+import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 

@@ -19,17 +19,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.client.ConfigClient;
-import io.quarkiverse.raftconfig.client.TestWrites;
-import io.quarkiverse.raftconfig.core.ClusterId;
+import io.quarkiverse.raftconfig.cluster.disk.FollowedState;
 import io.quarkiverse.raftconfig.it.Ports;
-import io.quarkiverse.raftconfig.settings.Settings;
-import io.quarkiverse.raftconfig.settings.TestSettings;
-import io.quarkiverse.raftconfig.state.Backup;
-import io.quarkiverse.raftconfig.state.Transaction;
-import io.quarkiverse.raftconfig.store.FollowedState;
+import io.quarkiverse.raftconfig.properties.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.runtime.settings.Settings;
+import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkiverse.raftconfig.tool.RaftConfigTool;
-import io.quarkiverse.raftconfig.write.WriteValidator;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.client.TestWrites;
 import io.quarkus.runtime.LaunchMode;
 
 /** Members know which clusters theirs has replaced, and their followers learn it from them, over real sockets. */

@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.ports.MembershipRequest;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
-import io.quarkiverse.raftconfig.ports.PeerRequest;
-import io.quarkiverse.raftconfig.ports.WantedMember;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
+import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** A cluster of one becomes one of several, over real sockets: whose port is open when, no simulated network shows. */
 class GrownFromOneTest {

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.ports.MembershipRequest;
-import io.quarkiverse.raftconfig.ports.PeerRequest;
-import io.quarkiverse.raftconfig.ports.WantedMember;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
+import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** Members at IPv6 addresses, over real sockets: they stand in brackets wherever a port follows. */
 class Ipv6Test {

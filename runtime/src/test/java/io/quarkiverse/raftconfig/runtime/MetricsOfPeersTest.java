@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.ports.MembershipRequest;
-import io.quarkiverse.raftconfig.ports.PeerRequest;
-import io.quarkiverse.raftconfig.ports.WantedMember;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
+import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkus.micrometer.runtime.MicrometerMetricsFactory;
 import io.quarkus.micrometer.runtime.config.MicrometerConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.quarkiverse.raftconfig.core.Role;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.health.Checks;
 import io.quarkiverse.raftconfig.log.Logged;
-import io.quarkiverse.raftconfig.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.settings.TestSettings;
+import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import static io.quarkiverse.raftconfig.settings.TestSettings.read;
+import static io.quarkiverse.raftconfig.runtime.settings.TestSettings.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.quarkiverse.raftconfig.settings.Settings;
-import io.quarkiverse.raftconfig.wire.tls.PeerTls;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
+import io.quarkiverse.raftconfig.runtime.settings.Settings;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.OtherJvm;
-import io.quarkiverse.raftconfig.core.Role;
+import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.tool.RaftConfigTool;
 
 /** The last resort, over real sockets and real directories, with the tool as a process of its own. */

@@ -12,9 +12,9 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.trial.HealthSample;
-import io.quarkiverse.raftconfig.trial.Judge;
-import io.quarkiverse.raftconfig.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
+import io.quarkiverse.raftconfig.cluster.trial.Judge;
+import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 
 /** A sample reports that the application hangs only if its checks have not returned. */
 class TrialHealthMonitorTest {

@@ -23,20 +23,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.follow.Build;
-import io.quarkiverse.raftconfig.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.trial.CheckingValues;
+import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
+import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
+import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 import io.quarkiverse.raftconfig.it.Ports;
-import io.quarkiverse.raftconfig.node.Cluster;
-import io.quarkiverse.raftconfig.node.trial.CheckingValues;
-import io.quarkiverse.raftconfig.node.trial.ConductedTrial;
-import io.quarkiverse.raftconfig.settings.TestSettings;
-import io.quarkiverse.raftconfig.state.CommandCodec;
-import io.quarkiverse.raftconfig.state.Transaction;
-import io.quarkiverse.raftconfig.trial.Conductor.Reason;
-import io.quarkiverse.raftconfig.trial.Conductor.Verdict;
-import io.quarkiverse.raftconfig.trial.HealthSample;
-import io.quarkiverse.raftconfig.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 
 /** A member, and nodes that follow it directly and through another one, try a value. */

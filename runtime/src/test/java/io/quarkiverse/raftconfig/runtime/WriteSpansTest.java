@@ -37,8 +37,8 @@ import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.state.Outcome;
-import io.quarkiverse.raftconfig.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /** The spans of writes on three nodes, over real sockets. */
 @SuppressWarnings("try") // A scope is only opened and closed.

@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.sim;
 
-import io.quarkiverse.raftconfig.node.Insides;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.node.Insides;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 
 /** What waits within a node is bounded, waits for something, and is counted correctly. */
 final class BoundedQueues extends Invariant {

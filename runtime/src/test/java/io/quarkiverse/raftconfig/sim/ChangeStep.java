@@ -2,9 +2,9 @@ package io.quarkiverse.raftconfig.sim;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.Membership;
-import io.quarkiverse.raftconfig.core.Role;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.Role;
 
 /** The steps of a leader that changes the membership (§6). */
 enum ChangeStep {

@@ -3,11 +3,11 @@ package io.quarkiverse.raftconfig.sim;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.quarkiverse.raftconfig.core.FoundingMessage;
-import io.quarkiverse.raftconfig.core.FoundingRecord;
-import io.quarkiverse.raftconfig.core.HardState;
-import io.quarkiverse.raftconfig.core.Message;
-import io.quarkiverse.raftconfig.core.ReplicaId;
+import io.quarkiverse.raftconfig.raft.FoundingMessage;
+import io.quarkiverse.raftconfig.raft.FoundingRecord;
+import io.quarkiverse.raftconfig.raft.HardState;
+import io.quarkiverse.raftconfig.raft.Message;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /** Figure 2, "updated on stable storage before responding to RPCs": no node sends a promise that a crash could undo. */
 final class DurableBeforeTold extends Invariant {

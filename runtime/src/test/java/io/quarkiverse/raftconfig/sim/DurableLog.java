@@ -3,9 +3,9 @@ package io.quarkiverse.raftconfig.sim;
 import java.util.Arrays;
 import java.util.List;
 
-import io.quarkiverse.raftconfig.core.Entry;
-import io.quarkiverse.raftconfig.core.Payload;
-import io.quarkiverse.raftconfig.core.Position;
+import io.quarkiverse.raftconfig.raft.Entry;
+import io.quarkiverse.raftconfig.raft.Payload;
+import io.quarkiverse.raftconfig.raft.Position;
 
 /**
  * What a disk is known to contain of the log: for each entry its term, and a hash of it and everything before. Two logs are

@@ -3,10 +3,10 @@ package io.quarkiverse.raftconfig.sim;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.quarkiverse.raftconfig.core.Message;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.core.Role;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.raft.Message;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.raft.Role;
 
 /** Figure 3: at most one leader is elected in a term. */
 final class ElectionSafety extends Invariant {

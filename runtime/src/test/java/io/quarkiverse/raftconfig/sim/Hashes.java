@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.sim;
 
-import io.quarkiverse.raftconfig.core.Bytes;
+import io.quarkiverse.raftconfig.raft.Bytes;
 
 /** Hashes for long values. The same in every JVM. */
 final class Hashes {

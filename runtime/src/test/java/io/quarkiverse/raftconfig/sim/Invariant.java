@@ -2,13 +2,13 @@ package io.quarkiverse.raftconfig.sim;
 
 import java.util.function.Supplier;
 
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.core.FoundingMessage;
-import io.quarkiverse.raftconfig.core.Message;
-import io.quarkiverse.raftconfig.core.SnapshotPoint;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
-import io.quarkiverse.raftconfig.ports.StoreWrite;
-import io.quarkiverse.raftconfig.state.PublishedState;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.FoundingMessage;
+import io.quarkiverse.raftconfig.raft.Message;
+import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 
 /**
  * Something that must hold after every event. An invariant overrides the events that it needs, and throws a {@link Violation}.

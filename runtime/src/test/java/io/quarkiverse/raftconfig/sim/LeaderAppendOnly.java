@@ -1,8 +1,8 @@
 package io.quarkiverse.raftconfig.sim;
 
-import io.quarkiverse.raftconfig.core.Role;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
-import io.quarkiverse.raftconfig.ports.StoreWrite;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.raft.Role;
 
 /** Figure 3: a leader never overwrites or deletes entries in its log; it only appends new ones. */
 final class LeaderAppendOnly extends Invariant {

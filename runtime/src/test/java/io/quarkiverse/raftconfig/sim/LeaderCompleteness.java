@@ -3,8 +3,8 @@ package io.quarkiverse.raftconfig.sim;
 import java.util.HashSet;
 import java.util.Set;
 
-import io.quarkiverse.raftconfig.core.Role;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.raft.Role;
 
 /** Figure 3: an entry that was committed in a term is in the logs of the leaders of all later terms. */
 final class LeaderCompleteness extends Invariant {

@@ -1,8 +1,8 @@
 package io.quarkiverse.raftconfig.sim;
 
-import io.quarkiverse.raftconfig.core.Message;
-import io.quarkiverse.raftconfig.core.Role;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.raft.Message;
+import io.quarkiverse.raftconfig.raft.Role;
 
 /**
  * Thesis §9.6 and §4.2.3: a PreVote changes no term, and a leader supports no other candidate. The sender's status is that

@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.node.Insides;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
-import io.quarkiverse.raftconfig.state.Outcome;
-import io.quarkiverse.raftconfig.state.Transaction;
+import io.quarkiverse.raftconfig.cluster.node.Insides;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /**
  * The second part of a run: a majority is healed for good, while the others may stay dead or unreachable. The healed nodes

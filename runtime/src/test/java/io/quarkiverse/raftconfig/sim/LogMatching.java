@@ -5,8 +5,8 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.Entry;
-import io.quarkiverse.raftconfig.ports.StoreWrite;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.raft.Entry;
 
 /** Figure 3: if two logs contain an entry with the same index and term, they are identical up to that entry. */
 final class LogMatching extends Invariant {

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.sim;
 
-import io.quarkiverse.raftconfig.ports.RaftStore;
+import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 
 /** The storage of a store, across all crashes. */
 public interface Medium {

@@ -2,9 +2,9 @@ package io.quarkiverse.raftconfig.sim;
 
 import java.util.SplittableRandom;
 
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.node.InMemoryRaftStore;
-import io.quarkiverse.raftconfig.ports.RaftStore;
+import io.quarkiverse.raftconfig.cluster.node.InMemoryRaftStore;
+import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /** The in-memory store of the node's tests: fast, and as atomic as the contract requires. */
 final class MemoryMedium implements Medium {

@@ -3,10 +3,10 @@ package io.quarkiverse.raftconfig.sim;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.quarkiverse.raftconfig.core.HardState;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
-import io.quarkiverse.raftconfig.ports.StoreWrite;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.raft.HardState;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /**
  * §5.1 and §5.3: while a process lives, its term, its commit index and its last applied index never fall. Applied entries

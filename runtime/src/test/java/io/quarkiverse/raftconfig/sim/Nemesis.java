@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.sim.SimNetwork.Weather;
-import io.quarkiverse.raftconfig.state.Transaction;
 
 /** Causes the faults of the schedule, and ends each when its time is over. */
 final class Nemesis {

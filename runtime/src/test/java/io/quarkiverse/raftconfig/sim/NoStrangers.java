@@ -2,13 +2,13 @@ package io.quarkiverse.raftconfig.sim;
 
 import java.util.List;
 
-import io.quarkiverse.raftconfig.core.Entry;
-import io.quarkiverse.raftconfig.core.Message;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.Payload;
-import io.quarkiverse.raftconfig.core.Position;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.raft.Entry;
+import io.quarkiverse.raftconfig.raft.Message;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Payload;
+import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /** Messages from members of another cluster, or for another incarnation, change nothing and are not answered. */
 final class NoStrangers extends Invariant {

@@ -3,8 +3,8 @@ package io.quarkiverse.raftconfig.sim;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.quarkiverse.raftconfig.core.Message;
-import io.quarkiverse.raftconfig.core.ReplicaId;
+import io.quarkiverse.raftconfig.raft.Message;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /** §5.2: a server votes for at most one candidate in a term, whatever crashes lie between; its own candidacy is a vote. */
 final class OneVotePerTerm extends Invariant {

@@ -7,11 +7,11 @@ import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.ports.Loop;
-import io.quarkiverse.raftconfig.ports.PeerResponse;
-import io.quarkiverse.raftconfig.ports.PeerTransport;
-import io.quarkiverse.raftconfig.ports.RequestFailure;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** The requests of one node to its peers that are not answered yet. */
 public final class OpenRequests {

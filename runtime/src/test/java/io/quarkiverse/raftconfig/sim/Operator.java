@@ -11,16 +11,16 @@ import java.util.concurrent.CompletionException;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.Membership;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.ports.MembershipRequest;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
-import io.quarkiverse.raftconfig.ports.PeerRequest;
-import io.quarkiverse.raftconfig.ports.PeerResponse;
-import io.quarkiverse.raftconfig.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.ports.RequestFailure;
-import io.quarkiverse.raftconfig.ports.WantedMember;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /**
  * Requests other members, another leader and snapshots, through any node and at any time, including the worst. Never when

@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
-import io.quarkiverse.raftconfig.state.PublishedState;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
  * §8: a linearizable read sees every write that was acknowledged before the read began. The state that a node shows to its own

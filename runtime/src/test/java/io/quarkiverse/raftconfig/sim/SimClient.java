@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.history.Guard;
 import io.quarkiverse.raftconfig.history.History;
 import io.quarkiverse.raftconfig.history.Request;
 import io.quarkiverse.raftconfig.history.Response;
-import io.quarkiverse.raftconfig.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.ports.RequestFailure;
-import io.quarkiverse.raftconfig.state.Outcome;
-import io.quarkiverse.raftconfig.state.PublishedState;
-import io.quarkiverse.raftconfig.state.StampedCommand;
-import io.quarkiverse.raftconfig.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /**
  * A client that reads and writes properties, one after the other, through any node, each with a timeout. Some writes have an

@@ -4,12 +4,12 @@ import java.util.function.LongUnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.FoundingRecord;
-import io.quarkiverse.raftconfig.core.HardState;
-import io.quarkiverse.raftconfig.core.Recovered;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.core.SnapshotPoint;
-import io.quarkiverse.raftconfig.ports.StoreWrite;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.raft.FoundingRecord;
+import io.quarkiverse.raftconfig.raft.HardState;
+import io.quarkiverse.raftconfig.raft.Recovered;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 
 /** A disk that outlives its processes, and what is known to be on it. */
 final class SimDisk {

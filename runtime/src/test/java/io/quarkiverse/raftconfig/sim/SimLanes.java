@@ -7,7 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-import io.quarkiverse.raftconfig.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.Lanes;
 
 /**
  * The lanes of one process of a node. A task runs when it begins, but its writes reach the disk, and its results the loop,

@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
 
 /**
  * The loop of one process of a node. After a kill it does nothing any more. After a pause, as by SIGSTOP, it runs the tasks

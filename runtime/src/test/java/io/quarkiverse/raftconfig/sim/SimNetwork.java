@@ -12,21 +12,21 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.codec.ByteReader;
-import io.quarkiverse.raftconfig.codec.ByteWriter;
-import io.quarkiverse.raftconfig.codec.MessageCodec;
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.core.ClusterId;
-import io.quarkiverse.raftconfig.core.FeatureLevel;
-import io.quarkiverse.raftconfig.core.FoundingMessage;
-import io.quarkiverse.raftconfig.core.Message;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.core.StorageId;
-import io.quarkiverse.raftconfig.ports.PeerRequest;
-import io.quarkiverse.raftconfig.ports.PeerResponse;
-import io.quarkiverse.raftconfig.ports.PeerTransport;
-import io.quarkiverse.raftconfig.wire.OnTheWire;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
+import io.quarkiverse.raftconfig.cluster.wire.OnTheWire;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.raft.FoundingMessage;
+import io.quarkiverse.raftconfig.raft.Message;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.raft.StorageId;
+import io.quarkiverse.raftconfig.raft.codec.ByteReader;
+import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.raft.codec.MessageCodec;
 
 /**
  * The network between the nodes. Messages pass through the real codec. Each may be lost, delayed, duplicated, or overtaken

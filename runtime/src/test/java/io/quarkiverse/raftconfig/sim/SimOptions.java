@@ -2,10 +2,10 @@ package io.quarkiverse.raftconfig.sim;
 
 import java.util.SplittableRandom;
 
-import io.quarkiverse.raftconfig.core.RaftSettings;
+import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.state.StoreLimits;
+import io.quarkiverse.raftconfig.raft.RaftSettings;
 import io.quarkiverse.raftconfig.sim.SimNetwork.Weather;
-import io.quarkiverse.raftconfig.state.HistoryLimits;
-import io.quarkiverse.raftconfig.state.StoreLimits;
 
 /**
  * What a seed draws before its run begins: sizes and settings, extreme ones among them, and the rate of faults.

@@ -7,11 +7,11 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.node.RaftNode;
-import io.quarkiverse.raftconfig.state.Outcome;
-import io.quarkiverse.raftconfig.state.Rollback;
-import io.quarkiverse.raftconfig.state.StampedCommand;
-import io.quarkiverse.raftconfig.state.Transaction;
+import io.quarkiverse.raftconfig.cluster.node.RaftNode;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /**
  * A client with properties of its own. It changes them together, depending on a comparison, and rolls them back. It does not

@@ -9,16 +9,16 @@ import java.util.zip.CRC32C;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.core.FoundingRecord;
-import io.quarkiverse.raftconfig.core.Position;
-import io.quarkiverse.raftconfig.core.Recovered;
-import io.quarkiverse.raftconfig.core.SnapshotPoint;
-import io.quarkiverse.raftconfig.ports.Identity;
-import io.quarkiverse.raftconfig.ports.RaftStore;
-import io.quarkiverse.raftconfig.ports.SnapshotSink;
-import io.quarkiverse.raftconfig.ports.StoreWrite;
-import io.quarkiverse.raftconfig.ports.StoredSnapshot;
+import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
+import io.quarkiverse.raftconfig.cluster.ports.SnapshotSink;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.cluster.ports.StoredSnapshot;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.FoundingRecord;
+import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.raft.Recovered;
+import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 
 /** The store of one process of a node: a write is durable only when the disk reports it. */
 final class SimStore implements RaftStore {

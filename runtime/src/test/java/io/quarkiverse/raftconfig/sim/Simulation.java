@@ -15,27 +15,27 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.core.FoundingMessage;
-import io.quarkiverse.raftconfig.core.Message;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.core.Role;
-import io.quarkiverse.raftconfig.core.SnapshotPoint;
-import io.quarkiverse.raftconfig.core.StorageId;
+import io.quarkiverse.raftconfig.cluster.disk.JournaledMedium;
+import io.quarkiverse.raftconfig.cluster.node.RaftNode;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
+import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
 import io.quarkiverse.raftconfig.history.History;
 import io.quarkiverse.raftconfig.history.Verdict;
-import io.quarkiverse.raftconfig.node.RaftNode;
-import io.quarkiverse.raftconfig.ports.MembershipSettings;
-import io.quarkiverse.raftconfig.ports.NodeSettings;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
-import io.quarkiverse.raftconfig.ports.StoreDamagedException;
-import io.quarkiverse.raftconfig.ports.StoreWrite;
-import io.quarkiverse.raftconfig.ports.WorkTimes;
-import io.quarkiverse.raftconfig.state.Outcome;
-import io.quarkiverse.raftconfig.state.PublishedState;
-import io.quarkiverse.raftconfig.state.StoreLimits;
-import io.quarkiverse.raftconfig.store.JournaledMedium;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StoreLimits;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.FoundingMessage;
+import io.quarkiverse.raftconfig.raft.Message;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.raft.SnapshotPoint;
+import io.quarkiverse.raftconfig.raft.StorageId;
 
 /**
  * One run: a cluster, its clients, and what goes wrong, all drawn from a seed.

@@ -2,9 +2,9 @@ package io.quarkiverse.raftconfig.sim;
 
 import java.util.SortedSet;
 
-import io.quarkiverse.raftconfig.core.Membership;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /**
  * No node finds itself broken: it stops participating only if its disk has failed. Its membership can decide, and its queues

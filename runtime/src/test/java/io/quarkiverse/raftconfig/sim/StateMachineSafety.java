@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.core.SnapshotPoint;
-import io.quarkiverse.raftconfig.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 
 /**
  * Figure 3: no two nodes apply different entries at one index. This is checked by the results: after an index, all nodes show

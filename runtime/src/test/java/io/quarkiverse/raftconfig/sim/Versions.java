@@ -7,13 +7,13 @@ import java.util.concurrent.CompletionException;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.core.FeatureLevel;
-import io.quarkiverse.raftconfig.core.SnapshotPoint;
-import io.quarkiverse.raftconfig.ports.PeerRequest;
-import io.quarkiverse.raftconfig.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.ports.RequestFailure;
-import io.quarkiverse.raftconfig.ports.StoreWrite;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 
 /**
  * Which node runs which version. In one of four runs some nodes imitate the released version, and any start may update or

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.sim;
 
-import io.quarkiverse.raftconfig.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
 
 /** The store never exceeds its limits, however many nodes and leaders handle the writes. */
 final class WithinLimits extends Invariant {

@@ -1,9 +1,9 @@
 package io.quarkiverse.raftconfig.sim;
 
-import io.quarkiverse.raftconfig.core.Entry;
-import io.quarkiverse.raftconfig.core.HardState;
-import io.quarkiverse.raftconfig.core.Message;
-import io.quarkiverse.raftconfig.ports.StoreWrite;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.raft.Entry;
+import io.quarkiverse.raftconfig.raft.HardState;
+import io.quarkiverse.raftconfig.raft.Message;
 
 /** Messages and writes in words short enough for a trace. */
 final class Words {

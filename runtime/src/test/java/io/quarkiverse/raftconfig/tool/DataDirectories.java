@@ -10,22 +10,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.core.ClusterId;
-import io.quarkiverse.raftconfig.core.Entry;
-import io.quarkiverse.raftconfig.core.HardState;
-import io.quarkiverse.raftconfig.core.Membership;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.Payload;
-import io.quarkiverse.raftconfig.core.Position;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.core.SnapshotPoint;
-import io.quarkiverse.raftconfig.core.StorageId;
-import io.quarkiverse.raftconfig.ports.StoreWrite;
-import io.quarkiverse.raftconfig.state.ConfigState;
-import io.quarkiverse.raftconfig.state.Transaction;
-import io.quarkiverse.raftconfig.state.TransactionCodec;
-import io.quarkiverse.raftconfig.store.MapDbRaftStore;
+import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Entry;
+import io.quarkiverse.raftconfig.raft.HardState;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Payload;
+import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.raft.SnapshotPoint;
+import io.quarkiverse.raftconfig.raft.StorageId;
 
 /** Makes the data directory of node a of a cluster of three, as it would be after some writes. */
 final class DataDirectories {

@@ -20,17 +20,17 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.quarkiverse.raftconfig.core.Entry;
-import io.quarkiverse.raftconfig.core.Membership;
-import io.quarkiverse.raftconfig.core.Payload;
-import io.quarkiverse.raftconfig.core.Position;
-import io.quarkiverse.raftconfig.core.SnapshotPoint;
-import io.quarkiverse.raftconfig.ports.Identity;
-import io.quarkiverse.raftconfig.ports.RaftStore;
-import io.quarkiverse.raftconfig.ports.StoreDamagedException;
-import io.quarkiverse.raftconfig.ports.StoredSnapshot;
-import io.quarkiverse.raftconfig.state.ConfigState;
-import io.quarkiverse.raftconfig.state.Outcome;
+import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
+import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
+import io.quarkiverse.raftconfig.cluster.ports.StoredSnapshot;
+import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.raft.Entry;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.Payload;
+import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 
 /** A new cluster from one node's data: what is asked, what is kept, and what is gone. */
 class RecoverTest {

@@ -6,7 +6,7 @@ import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.wire.tls.FollowToken;
+import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
 
 /** The command that makes a follow token from the secret of the nodes. */
 class TokenTest {

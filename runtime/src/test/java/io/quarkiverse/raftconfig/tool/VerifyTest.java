@@ -17,12 +17,12 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.core.Entry;
-import io.quarkiverse.raftconfig.core.Membership;
-import io.quarkiverse.raftconfig.core.Payload;
-import io.quarkiverse.raftconfig.core.Position;
-import io.quarkiverse.raftconfig.node.ReleasedData;
+import io.quarkiverse.raftconfig.cluster.node.ReleasedData;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.Entry;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.Payload;
+import io.quarkiverse.raftconfig.raft.Position;
 
 /** What {@code verify} says of directories of every kind; it changes none of them, and prints no value. */
 class VerifyTest {

@@ -12,26 +12,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.RaftSettings;
-import io.quarkiverse.raftconfig.core.Role;
+import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
+import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
+import io.quarkiverse.raftconfig.cluster.node.RaftNode;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
+import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.wire.HttpPeerTransport;
+import io.quarkiverse.raftconfig.cluster.wire.PeerKeys;
+import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
+import io.quarkiverse.raftconfig.cluster.wire.WireSettings;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
 import io.quarkiverse.raftconfig.it.Ports;
-import io.quarkiverse.raftconfig.node.NodeThreads;
-import io.quarkiverse.raftconfig.node.RaftNode;
-import io.quarkiverse.raftconfig.ports.MembershipSettings;
-import io.quarkiverse.raftconfig.ports.NodeSettings;
-import io.quarkiverse.raftconfig.ports.WorkTimes;
-import io.quarkiverse.raftconfig.state.HistoryLimits;
-import io.quarkiverse.raftconfig.state.Outcome;
-import io.quarkiverse.raftconfig.state.StoreLimits;
-import io.quarkiverse.raftconfig.state.Transaction;
-import io.quarkiverse.raftconfig.store.MapDbRaftStore;
-import io.quarkiverse.raftconfig.wire.HttpPeerTransport;
-import io.quarkiverse.raftconfig.wire.PeerKeys;
-import io.quarkiverse.raftconfig.wire.VertxLoop;
-import io.quarkiverse.raftconfig.wire.WireSettings;
-import io.quarkiverse.raftconfig.wire.tls.PeerSecurity;
-import io.quarkiverse.raftconfig.wire.tls.SecretCredentials;
+import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.StoreLimits;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.RaftSettings;
+import io.quarkiverse.raftconfig.raft.Role;
 
 /**
  * Three nodes in this process, each with its own threads, its own directory on disk, and HTTP/2 to the others: what replicas

@@ -20,17 +20,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.ports.Lanes;
-import io.quarkiverse.raftconfig.ports.NodeListener;
-import io.quarkiverse.raftconfig.ports.WorkTimes;
-import io.quarkiverse.raftconfig.state.PublishedState;
-import io.quarkiverse.raftconfig.wire.FeedSettings;
-import io.quarkiverse.raftconfig.wire.TcpFeedTransport;
-import io.quarkiverse.raftconfig.wire.VertxLoop;
-import io.quarkiverse.raftconfig.wire.tls.PeerSecurity;
-import io.quarkiverse.raftconfig.wire.tls.SecretCredentials;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.wire.FeedSettings;
+import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
+import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** Many followers in one process, which share a loop and a thread for their listeners. */
 final class ManyFollowers {

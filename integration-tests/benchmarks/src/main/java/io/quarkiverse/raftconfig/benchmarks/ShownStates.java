@@ -11,7 +11,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
-import io.quarkiverse.raftconfig.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
 
 /** Compares what followers have shown with the history of the cluster, and with the times of the writes. */
 final class ShownStates {

@@ -16,7 +16,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.openfeature.sdk.ImmutableMetadata;
-import io.quarkiverse.raftconfig.schema.InvalidValue;
+import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /** Reads {@code true}, {@code false}, a percentage, or a flag in the format of flagd. Messages never quote the text. */
 public final class FlagConverter implements Converter<Flag> {

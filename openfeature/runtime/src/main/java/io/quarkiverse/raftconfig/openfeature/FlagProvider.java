@@ -21,7 +21,7 @@ import dev.openfeature.sdk.Reason;
 import dev.openfeature.sdk.Value;
 import io.github.jamsesso.jsonlogic.evaluator.JsonLogicEvaluationException;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.schema.InvalidValue;
+import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /** Evaluates flags from memory. Each flag is read once after it has changed, and fails alone. Thread-safe. */
 public final class FlagProvider extends EventProvider {

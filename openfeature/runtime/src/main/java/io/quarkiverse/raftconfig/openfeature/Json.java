@@ -22,7 +22,7 @@ import com.google.gson.JsonPrimitive;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 
-import io.quarkiverse.raftconfig.schema.InvalidValue;
+import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /** Reads the JSON of flags. */
 final class Json {

@@ -23,7 +23,7 @@ import io.github.jamsesso.jsonlogic.ast.JsonLogicNumber;
 import io.github.jamsesso.jsonlogic.ast.JsonLogicOperation;
 import io.github.jamsesso.jsonlogic.ast.JsonLogicString;
 import io.github.jamsesso.jsonlogic.ast.JsonLogicVariable;
-import io.quarkiverse.raftconfig.schema.InvalidValue;
+import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /**
  * Reads and checks the targeting of one flag. A problem names its place by known operators and indexes, such as

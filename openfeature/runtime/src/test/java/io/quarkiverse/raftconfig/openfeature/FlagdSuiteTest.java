@@ -31,7 +31,7 @@ import dev.openfeature.sdk.FlagEvaluationDetails;
 import dev.openfeature.sdk.ImmutableContext;
 import dev.openfeature.sdk.OpenFeatureAPI;
 import dev.openfeature.sdk.Value;
-import io.quarkiverse.raftconfig.schema.InvalidValue;
+import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /** The evaluator suite of open-feature/flagd-testbed 3.9.0, without the examples for the former hash. An unknown step fails. */
 @EnabledIfSystemProperty(named = "flagd.suite", matches = ".+", disabledReason = "needs the files of flagd: run it with -Pflagd")

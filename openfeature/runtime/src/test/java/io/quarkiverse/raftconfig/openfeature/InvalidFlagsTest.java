@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.quarkiverse.raftconfig.schema.InvalidValue;
+import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 class InvalidFlagsTest {
     private final FlagConverter converter = new FlagConverter();

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkus.arc.All;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.test.QuarkusUnitTest;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkiverse.raftconfig.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.response.Response;
 

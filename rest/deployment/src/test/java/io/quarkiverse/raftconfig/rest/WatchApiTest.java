@@ -29,8 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkiverse.raftconfig.client.ConfigClient;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
 import io.restassured.response.ValidatableResponse;

@@ -13,20 +13,20 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.core.ClusterId;
-import io.quarkiverse.raftconfig.core.Entry;
-import io.quarkiverse.raftconfig.core.HardState;
-import io.quarkiverse.raftconfig.core.Membership;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.Payload;
-import io.quarkiverse.raftconfig.core.Position;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.core.StorageId;
-import io.quarkiverse.raftconfig.ports.StoreWrite;
-import io.quarkiverse.raftconfig.state.Transaction;
-import io.quarkiverse.raftconfig.state.TransactionCodec;
-import io.quarkiverse.raftconfig.store.MapDbRaftStore;
+import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Entry;
+import io.quarkiverse.raftconfig.raft.HardState;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Payload;
+import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.raft.StorageId;
 
 /** Creates data directories like those of an earlier run. */
 final class StoredState {

@@ -15,11 +15,10 @@ import jakarta.ws.rs.core.UriInfo;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.client.ConfigClient;
-import io.quarkiverse.raftconfig.core.Bytes;
-import io.quarkiverse.raftconfig.follow.Build;
-import io.quarkiverse.raftconfig.node.Node;
-import io.quarkiverse.raftconfig.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.rest.Route.Access;
 import io.quarkiverse.raftconfig.rest.access.CallerReads;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
@@ -36,10 +35,11 @@ import io.quarkiverse.raftconfig.rest.http.WatchTimes;
 import io.quarkiverse.raftconfig.rest.spring.SpringReads;
 import io.quarkiverse.raftconfig.rest.spring.SpringReads.Address;
 import io.quarkiverse.raftconfig.rest.stream.WatchReads;
-import io.quarkiverse.raftconfig.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.schema.Usages;
-import io.quarkiverse.raftconfig.source.LiveParts;
-import io.quarkiverse.raftconfig.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
 

@@ -9,7 +9,8 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.OutcomeUnknown;
-import io.quarkiverse.raftconfig.client.ConfigClient;
+import io.quarkiverse.raftconfig.properties.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.ETags;
@@ -17,10 +18,9 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.state.Backup;
-import io.quarkiverse.raftconfig.state.MalformedStateException;
-import io.quarkiverse.raftconfig.write.Target;
-import io.quarkiverse.raftconfig.write.Write;
+import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 

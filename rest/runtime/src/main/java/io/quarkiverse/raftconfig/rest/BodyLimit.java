@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.rest;
 
-import io.quarkiverse.raftconfig.write.WriteLimits;
+import io.quarkiverse.raftconfig.writes.WriteLimits;
 
 /** How large the body of a request can be. {@link RequestFilter} rejects larger ones before anything reads them. */
 enum BodyLimit {

@@ -21,18 +21,18 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.client.ConfigClient;
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
-import io.quarkiverse.raftconfig.schema.PropertyUses;
-import io.quarkiverse.raftconfig.state.ConfigTable;
-import io.quarkiverse.raftconfig.state.Transaction.Change;
-import io.quarkiverse.raftconfig.write.ApplicationChecks;
-import io.quarkiverse.raftconfig.write.WriteValidator;
-import io.quarkiverse.raftconfig.write.Writer;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.Writer;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
 /**
  * The differences between an imported file and the store. A secret with a value always counts as different: otherwise a dry

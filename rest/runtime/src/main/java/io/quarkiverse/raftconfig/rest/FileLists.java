@@ -8,9 +8,9 @@ import java.util.SortedMap;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.name.Name.Segment;
-import io.quarkiverse.raftconfig.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.Name.Segment;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 
 /**
  * Compares the lists of an imported file with those of the store. A list has either one value with commas or one property per

@@ -18,10 +18,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.client.ConfigClient;
-import io.quarkiverse.raftconfig.name.NameRules;
-import io.quarkiverse.raftconfig.node.Cluster;
-import io.quarkiverse.raftconfig.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Cursor;
@@ -29,9 +31,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.state.PlanEvent;
-import io.quarkiverse.raftconfig.state.Proposal;
-import io.quarkiverse.raftconfig.state.VisibleState;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
 /** Reads the history: who changed what, when and why, and how two revisions differ. */

@@ -14,19 +14,19 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.client.ConfigClient;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.schema.PropertyUses;
-import io.quarkiverse.raftconfig.state.ConfigTable;
-import io.quarkiverse.raftconfig.state.Transaction.Change;
-import io.quarkiverse.raftconfig.state.VisibleState;
-import io.quarkiverse.raftconfig.write.Drift;
-import io.quarkiverse.raftconfig.write.DriftSearch;
-import io.quarkiverse.raftconfig.write.ImportSource;
-import io.quarkiverse.raftconfig.write.RequiredTrials;
-import io.quarkiverse.raftconfig.write.SourceMarks;
-import io.quarkiverse.raftconfig.write.Write;
-import io.quarkiverse.raftconfig.write.WriteValidator;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.writes.Drift;
+import io.quarkiverse.raftconfig.writes.DriftSearch;
+import io.quarkiverse.raftconfig.writes.ImportSource;
+import io.quarkiverse.raftconfig.writes.RequiredTrials;
+import io.quarkiverse.raftconfig.writes.SourceMarks;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
 /**
  * All that an import would write in one state, and what its response reports besides the changes.

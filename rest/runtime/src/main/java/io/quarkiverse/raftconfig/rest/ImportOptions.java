@@ -4,13 +4,13 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.name.LogLevel;
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.LogLevel;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
-import io.quarkiverse.raftconfig.write.Guards;
-import io.quarkiverse.raftconfig.write.ImportSource;
+import io.quarkiverse.raftconfig.writes.Guards;
+import io.quarkiverse.raftconfig.writes.ImportSource;
 
 /**
  * The parameters that only imports have.

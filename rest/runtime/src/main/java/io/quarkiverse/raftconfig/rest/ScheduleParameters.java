@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.rest.http.Checks;
-import io.quarkiverse.raftconfig.state.PlannedTime;
-import io.quarkiverse.raftconfig.write.Schedule;
+import io.quarkiverse.raftconfig.writes.Schedule;
 
 /**
  * Reads when a write begins and ends from the parameters {@code at} and {@code until}. Each is a time or a duration; that of

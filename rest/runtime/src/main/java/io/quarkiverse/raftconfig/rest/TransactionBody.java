@@ -12,10 +12,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Json;
-import io.quarkiverse.raftconfig.state.Transaction.Change;
-import io.quarkiverse.raftconfig.state.Transaction.Compare;
 
 /**
  * Conditions, the changes to make if they all hold, and those to make otherwise:

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.follow.Frame;
-import io.quarkiverse.raftconfig.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.rest.http.Json;
-import io.quarkiverse.raftconfig.write.TrialBeforeWrite;
+import io.quarkiverse.raftconfig.writes.TrialBeforeWrite;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.rest.Route.Access;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.write.WriteLimits;
+import io.quarkiverse.raftconfig.writes.WriteLimits;
 
 /** The table of routes. */
 class RouteTest {

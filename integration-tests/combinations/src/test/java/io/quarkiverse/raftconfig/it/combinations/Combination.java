@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.core.FeatureLevel;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /**
  * One write, with an option of each dimension. To add a dimension, add an enum and a component here, let {@link Request} send

@@ -14,16 +14,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.follow.Build;
-import io.quarkiverse.raftconfig.follow.Inquiry;
-import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.node.trial.Application;
+import io.quarkiverse.raftconfig.cluster.usage.Verdict;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
-import io.quarkiverse.raftconfig.node.trial.Application;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
-import io.quarkiverse.raftconfig.schema.Declaration;
-import io.quarkiverse.raftconfig.schema.Trait;
-import io.quarkiverse.raftconfig.schema.ValueType;
-import io.quarkiverse.raftconfig.usage.Verdict;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 
 /** The follower {@code orders} judges the writes that come in through a member of the shop. */
 class JudgedWritesTest {

@@ -14,20 +14,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.RaftSettings;
+import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
+import io.quarkiverse.raftconfig.cluster.node.InMemoryNetwork;
+import io.quarkiverse.raftconfig.cluster.node.RaftNode;
+import io.quarkiverse.raftconfig.cluster.node.ReleasedData;
+import io.quarkiverse.raftconfig.cluster.node.TestSettings;
+import io.quarkiverse.raftconfig.cluster.node.VirtualCluster;
+import io.quarkiverse.raftconfig.cluster.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
-import io.quarkiverse.raftconfig.node.InMemoryNetwork;
-import io.quarkiverse.raftconfig.node.RaftNode;
-import io.quarkiverse.raftconfig.node.ReleasedData;
-import io.quarkiverse.raftconfig.node.TestSettings;
-import io.quarkiverse.raftconfig.node.VirtualCluster;
-import io.quarkiverse.raftconfig.ports.Lanes;
-import io.quarkiverse.raftconfig.ports.WorkTimes;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.RaftSettings;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
 import io.quarkiverse.raftconfig.sim.SimLoop;
-import io.quarkiverse.raftconfig.store.MapDbRaftStore;
 
 /** The temporary password that never ended in {@link ReleasedData#TEMPORARY_SECRET} ends with this version. */
 class ReleasedSecretTest {

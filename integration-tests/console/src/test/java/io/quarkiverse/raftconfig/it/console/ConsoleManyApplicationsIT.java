@@ -20,22 +20,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.follow.Build;
-import io.quarkiverse.raftconfig.follow.Inquiry;
-import io.quarkiverse.raftconfig.follow.Instances;
-import io.quarkiverse.raftconfig.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
+import io.quarkiverse.raftconfig.cluster.follow.Instances;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.node.trial.Application;
+import io.quarkiverse.raftconfig.cluster.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.usage.FailedPlace;
+import io.quarkiverse.raftconfig.cluster.wire.FeedSettings;
+import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
+import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
-import io.quarkiverse.raftconfig.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.node.trial.Application;
-import io.quarkiverse.raftconfig.ports.Lanes;
-import io.quarkiverse.raftconfig.ports.WorkTimes;
-import io.quarkiverse.raftconfig.usage.FailedPlace;
-import io.quarkiverse.raftconfig.wire.FeedSettings;
-import io.quarkiverse.raftconfig.wire.TcpFeedTransport;
-import io.quarkiverse.raftconfig.wire.VertxLoop;
-import io.quarkiverse.raftconfig.wire.tls.PeerSecurity;
-import io.quarkiverse.raftconfig.wire.tls.SecretCredentials;
+import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** The first page of a large store. The followers run in this process, each with its own connection. */
 class ConsoleManyApplicationsIT {

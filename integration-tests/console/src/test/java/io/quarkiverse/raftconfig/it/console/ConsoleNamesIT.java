@@ -7,8 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.name.Name.Segment;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.Name.Segment;
 
 /** The console reads a name as the server does. */
 class ConsoleNamesIT {

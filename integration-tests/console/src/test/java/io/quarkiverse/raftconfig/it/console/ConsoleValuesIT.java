@@ -25,7 +25,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 
-import io.quarkiverse.raftconfig.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /** What the page shows is what is there. */
 class ConsoleValuesIT {

@@ -7,15 +7,15 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
-import io.quarkiverse.raftconfig.write.Audit;
-import io.quarkiverse.raftconfig.write.CallerName;
-import io.quarkiverse.raftconfig.write.WriteRights;
+import io.quarkiverse.raftconfig.writes.Audit;
+import io.quarkiverse.raftconfig.writes.CallerName;
+import io.quarkiverse.raftconfig.writes.WriteRights;
 import io.quarkus.security.identity.SecurityIdentity;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;

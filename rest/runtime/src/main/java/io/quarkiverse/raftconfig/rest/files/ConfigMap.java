@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /** Finds the properties in a ConfigMap of Kubernetes. Each entry of its data is a property, or a whole file. */

@@ -15,9 +15,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.name.Name.Kind;
-import io.quarkiverse.raftconfig.name.Name.Segment;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.Name.Kind;
+import io.quarkiverse.raftconfig.properties.name.Name.Segment;
 
 /**
  * Builds the tree of a YAML file from properties. {@link TreeReader} and Quarkus read the same names from it:

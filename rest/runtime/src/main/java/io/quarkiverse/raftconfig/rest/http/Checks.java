@@ -14,8 +14,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** Collects the violations in one request, so that the client gets them together. */
 public final class Checks {

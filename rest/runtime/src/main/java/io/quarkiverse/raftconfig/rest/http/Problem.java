@@ -20,10 +20,10 @@ import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.TrialFailed;
-import io.quarkiverse.raftconfig.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.write.ChangedByOthers;
-import io.quarkiverse.raftconfig.write.ConflictException;
-import io.quarkiverse.raftconfig.write.RejectedWrite;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.writes.ChangedByOthers;
+import io.quarkiverse.raftconfig.writes.ConflictException;
+import io.quarkiverse.raftconfig.writes.RejectedWrite;
 
 /** An error response (RFC 9457). It never has the value of a property. */
 public final class Problem extends RuntimeException {

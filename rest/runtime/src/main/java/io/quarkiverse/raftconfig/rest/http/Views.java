@@ -12,14 +12,14 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.name.NameRules;
-import io.quarkiverse.raftconfig.source.Shadows;
-import io.quarkiverse.raftconfig.state.EncryptedValue;
-import io.quarkiverse.raftconfig.state.PlanEvent;
-import io.quarkiverse.raftconfig.state.Proposal;
-import io.quarkiverse.raftconfig.state.PublishedState;
-import io.quarkiverse.raftconfig.state.VisibleState;
-import io.quarkiverse.raftconfig.write.Drift;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.writes.Drift;
 
 /** The JSON of properties and revisions. */
 public final class Views {

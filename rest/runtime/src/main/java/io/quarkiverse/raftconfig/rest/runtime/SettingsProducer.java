@@ -17,8 +17,8 @@ import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
 import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
-import io.quarkiverse.raftconfig.settings.RaftConfigSettings;
-import io.quarkiverse.raftconfig.settings.RaftConfigSettings.Rights;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Rights;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.runtime.configuration.ConfigUtils;
 

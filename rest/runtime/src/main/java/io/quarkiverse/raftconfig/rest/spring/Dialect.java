@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 
-import io.quarkiverse.raftconfig.name.Name;
-import io.quarkiverse.raftconfig.name.Name.Kind;
-import io.quarkiverse.raftconfig.name.Name.Segment;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.Name.Kind;
+import io.quarkiverse.raftconfig.properties.name.Name.Segment;
 
 /**
  * How a client writes the key of a map, and text with dollars that it would take for an expression or an escape otherwise:

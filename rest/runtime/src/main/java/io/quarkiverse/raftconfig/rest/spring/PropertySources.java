@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.name.Name;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.rest.http.Json;
-import io.quarkiverse.raftconfig.state.ConfigTable;
 
 /**
  * The properties for one application, as a server of Spring Cloud Config groups them: a source for each profile, and one

@@ -8,11 +8,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.WatchEvent;
-import io.quarkiverse.raftconfig.client.Watch;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.rest.generation.HttpInsides;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
+import io.quarkiverse.raftconfig.writes.client.Watch;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.core.Membership;
-import io.quarkiverse.raftconfig.core.NodeId;
-import io.quarkiverse.raftconfig.core.ReplicaId;
-import io.quarkiverse.raftconfig.core.Role;
-import io.quarkiverse.raftconfig.core.StorageId;
-import io.quarkiverse.raftconfig.ports.Identity;
-import io.quarkiverse.raftconfig.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.raft.StorageId;
 
 /** The status shows which connections use TLS, so that operators know when all of them do. */
 class EncryptedPeersTest {

@@ -29,7 +29,7 @@ import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.Yaml;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;

@@ -1,0 +1,207 @@
+package io.quarkiverse.raftconfig.cluster.disk;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+
+/**
+ * A real directory, accessible for its owner only, and locked: two processes that write to it would act as two nodes with
+ * one identity.
+ */
+record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock) implements Disk {
+
+    private static final Pattern DIGIT = Pattern.compile("\\p{Nd}");
+
+    /**
+     * Creates the directory if it does not exist, and locks it.
+     *
+     * @throws IllegalStateException if that fails; the message is for an operator
+     */
+    static DirectoryDisk open(Path path) {
+        try {
+            if (!Files.isDirectory(path)) {
+                make(path);
+            }
+            Path directory = path.toRealPath();
+            return new DirectoryDisk(directory, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE),
+                    DirectoryLock.alone(directory, attributes(directory, "rw-------")));
+        } catch (IOException e) {
+            throw unusable(path, e);
+        }
+    }
+
+    /**
+     * Opens an existing directory for reading. No file is opened for writing, and a lock is shared with other readers. The
+     * caller must prevent changes: see {@link HeldDisk}.
+     *
+     * @throws IllegalStateException as {@link #open}
+     */
+    static DirectoryDisk openReadOnly(Path path) {
+        try {
+            Path directory = path.toRealPath();
+            return new DirectoryDisk(directory, Set.of(StandardOpenOption.READ), DirectoryLock.shared(directory));
+        } catch (IOException e) {
+            throw unusable(path, e);
+        }
+    }
+
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    private static IllegalStateException unusable(Path path, IOException e) {
+        return RaftConfigLog.LOG.dataDirectoryUnusable(path.toString(), reason(e), e);
+    }
+
+    /** A new directory survives a power cut only if its parent was synced, too. */
+    private static void make(Path path) throws IOException {
+        Path parent = path.toAbsolutePath().getParent();
+        if (parent != null && !Files.isDirectory(parent)) {
+            make(parent);
+        }
+        Files.createDirectories(path, attributes(path, "rwx------"));
+        if (parent != null) {
+            sync(parent);
+        }
+    }
+
+    /** A directory can be opened only on POSIX; other file systems keep directories consistent themselves. */
+    private static void sync(Path directory) throws IOException {
+        if (isPosix(directory)) {
+            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    private static String reason(IOException e) {
+        // The message of this exception begins with the path.
+        String why = e instanceof FileSystemException failure ? failure.getReason() : e.getMessage();
+        return e.getClass().getSimpleName() + (why == null ? "" : ": " + why);
+    }
+
+    static FileAttribute<?>[] attributes(Path path, String permissions) {
+        return isPosix(path) ? new FileAttribute<?>[] {
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)) }
+                : new FileAttribute<?>[0];
+    }
+
+    @Override
+    public String path() {
+        return directory.toString();
+    }
+
+    @Override
+    public List<String> list() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(DirectoryDisk::nameOf).distinct().toList();
+        }
+    }
+
+    /**
+     * With all digits as 0 to 9: earlier versions wrote the names of snapshots in the digits of the default locale, such as
+     * Persian ones.
+     */
+    private static String nameOf(Path file) {
+        // By its URI, which is UTF-8 in every locale: a path's own toString() loses such digits under LANG=C.
+        String name = new File(file.toUri()).getName();
+        return DIGIT.matcher(name).replaceAll(digit -> String.valueOf(Character.digit(digit.group().codePointAt(0), 10)));
+    }
+
+    /** The file that {@link #list} returns under that name. */
+    private Path find(String name) throws IOException {
+        Path file = directory.resolve(name);
+        if (Files.exists(file)) {
+            return file;
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(other -> nameOf(other).equals(name)).findFirst().orElse(file);
+        }
+    }
+
+    @Override
+    public DiskFile open(String name) throws IOException {
+        return new ChannelFile(FileChannel.open(find(name), opening));
+    }
+
+    @Override
+    public DiskFile create(String name) throws IOException {
+        return new ChannelFile(FileChannel.open(directory.resolve(name), Set.of(StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.READ, StandardOpenOption.WRITE),
+                attributes(directory, "rw-------")));
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+        Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE,
+                StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Files.delete(find(name));
+    }
+
+    @Override
+    public void sync() throws IOException {
+        sync(directory);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+
+    private record ChannelFile(FileChannel channel) implements DiskFile {
+        @Override
+        public long size() throws IOException {
+            return channel.size();
+        }
+
+        @Override
+        public void read(long position, ByteBuffer target) throws IOException {
+            long at = position;
+            while (target.hasRemaining()) {
+                int count = channel.read(target, at);
+                if (count < 0) {
+                    return;
+                }
+                at += count;
+            }
+        }
+
+        @Override
+        public void write(long position, ByteBuffer source) throws IOException {
+            long at = position;
+            while (source.hasRemaining()) {
+                at += channel.write(source, at);
+            }
+        }
+
+        /** fdatasync: it also writes the size if that has changed, and no other metadata. */
+        @Override
+        public void force() throws IOException {
+            channel.force(false);
+        }
+
+        @Override
+        public void close() throws IOException {
+            channel.close();
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.usage.Description;
+import io.quarkiverse.raftconfig.cluster.usage.Effect;
+import io.quarkiverse.raftconfig.cluster.usage.FailedPlace;
+import io.quarkiverse.raftconfig.cluster.usage.Finding;
+import io.quarkiverse.raftconfig.cluster.usage.Usage;
+import io.quarkiverse.raftconfig.cluster.usage.Verdict;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.raft.codec.ByteReader;
+import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.raft.codec.MalformedException;
+
+/** The bytes of what applications are asked and answer, as fields of frames. */
+final class ApplicationCodec {
+    /** An application may be faulty, and its texts end up in responses. */
+    private static final int TEXT_LENGTH_MAX = 1_000;
+    private static final int PLACES_MAX = 100;
+    /** By their codes. */
+    private static final List<Inquiry.Topic> TOPICS = List.of(Inquiry.Topic.SCHEMA, Inquiry.Topic.USAGE, Inquiry.Topic.TYPES,
+            Inquiry.Topic.NEXT_START, Inquiry.Topic.NEW_VALUES);
+    private static final List<Effect> EFFECTS = List.of(Effect.LIVE, Effect.RESTART, Effect.UNUSED);
+
+    private ApplicationCodec() {
+    }
+
+    /** The profiles are part of the second text, because earlier versions pass that on unchanged. */
+    static void write(ByteWriter out, Build build) {
+        out.string(build.application())
+                .string(build.profiles().isEmpty() ? build.schema()
+                        : build.schema() + " " + String.join(",", build.profiles()));
+    }
+
+    static Build build(ByteReader in) {
+        String application = in.string();
+        String text = in.string();
+        if (Math.max(application.length(), text.length()) > Build.TEXT_MAX) {
+            throw new MalformedException("a build with a long name");
+        }
+        String[] parts = text.split(" ", 2);
+        return new Build(application, parts[0], parts.length == 1 ? List.of() : List.of(parts[1].split(",", -1)));
+    }
+
+    static void write(ByteWriter out, Inquiry inquiry) {
+        out.u8(TOPICS.indexOf(inquiry.topic())).i64(inquiry.revision()).all(inquiry.changes(), ApplicationCodec::write)
+                .all(inquiry.otherwise(), ApplicationCodec::write).all(inquiry.secrets(), ByteWriter::string)
+                .flag(inquiry.isTemporary()).i64(inquiry.proposal());
+    }
+
+    /** Null for a topic of a later version. */
+    static @Nullable Inquiry inquiry(ByteReader in) {
+        int topic = in.u8();
+        return topic >= TOPICS.size() ? null
+                : new Inquiry(TOPICS.get(topic), in.natural(), in.all(5, ApplicationCodec::change),
+                        in.all(5, ApplicationCodec::change), new TreeSet<>(in.all(4, ByteReader::string)), in.flag(),
+                        in.natural());
+    }
+
+    private static void write(ByteWriter out, Change change) {
+        out.string(change.name()).optional(change.value(), ByteWriter::string);
+    }
+
+    private static Change change(ByteReader in) {
+        return new Change(in.string(), in.optional(ByteReader::string), Expectation.none());
+    }
+
+    static void write(ByteWriter out, Verdict verdict) {
+        writeMap(out.flag(verdict.isComplete()), verdict.findings(), ByteWriter::string, ApplicationCodec::write);
+    }
+
+    static Verdict verdict(ByteReader in) {
+        return new Verdict(in.flag(), map(in, ByteReader::string, ApplicationCodec::finding));
+    }
+
+    private static void write(ByteWriter out, Finding finding) {
+        Usage usage = finding.usage();
+        out.u8(EFFECTS.indexOf(usage.effect())).all(usage.keptBy(), ByteWriter::string)
+                .all(usage.ignoredBy(), ByteWriter::string).optional(usage.didYouMean(), ByteWriter::string)
+                .optional(usage.shadowedBy(), (to, it) -> to.string(it.name()).string(it.source()).i32(it.ordinal()));
+        out.flag(finding.needsRestart()).optional(finding.whyUnknown(), ByteWriter::string)
+                .optional(finding.whyUnused(), ByteWriter::string).flag(finding.isEffective())
+                .all(finding.rejectedBy(), ApplicationCodec::write);
+    }
+
+    private static Finding finding(ByteReader in) {
+        Usage usage = new Usage(FrameCodec.constant(EFFECTS, in), places(in), places(in), in.optional(ApplicationCodec::text),
+                in.optional(from -> new Usage.Shadow(text(from), text(from), from.i32())));
+        return new Finding(usage, in.flag(), in.optional(ApplicationCodec::text), in.optional(ApplicationCodec::text),
+                in.flag(), in.all(8, ApplicationCodec::failedPlace));
+    }
+
+    private static void write(ByteWriter out, FailedPlace failed) {
+        out.string(failed.place()).string(failed.reason());
+    }
+
+    private static FailedPlace failedPlace(ByteReader in) {
+        return new FailedPlace(text(in), text(in));
+    }
+
+    static void write(ByteWriter out, Description description) {
+        out.all(description.declarations(),
+                (to, it) -> to.string(it.name()).string(it.type()).string(it.allowed()).flag(it.isOptional())
+                        .u8(EFFECTS.indexOf(it.effect())).string(it.declaredBy()).flag(it.isSecret()).flag(it.isOtherName())
+                        .all(it.constraints(), ByteWriter::string).all(it.values(), ByteWriter::string));
+        out.all(description.mappings(), (to, it) -> to.string(it.prefix()).string(it.declaredBy()));
+    }
+
+    static Description description(ByteReader in) {
+        return new Description(in.all(28, ApplicationCodec::declared),
+                in.all(8, from -> new Description.Mapping(text(from), text(from))));
+    }
+
+    private static Description.Declared declared(ByteReader in) {
+        return new Description.Declared(text(in), text(in), text(in), in.flag(), FrameCodec.constant(EFFECTS, in), text(in),
+                in.flag(), in.flag(), in.all(4, ApplicationCodec::text), in.all(4, ApplicationCodec::text));
+    }
+
+    static void write(ByteWriter out, Outdated outdated) {
+        writeMap(out.i64(outdated.instances()), outdated.byName(), ByteWriter::string, ByteWriter::i64);
+    }
+
+    static Outdated outdated(ByteReader in) {
+        return new Outdated(in.natural(), map(in, ByteReader::string, ByteReader::natural));
+    }
+
+    /** Whether {@code census} has values for the fields that version 2 appends. */
+    static boolean isExtended(Frame.Census census) {
+        return census.builds().values().stream()
+                .anyMatch(instances -> !instances.rejectedNames().isEmpty() || !instances.startupValues().isEmpty());
+    }
+
+    static void write(ByteWriter out, Frame.Census census) {
+        writeMap(out, census.builds(), ApplicationCodec::write, ApplicationCodec::write);
+        if (isExtended(census)) {
+            for (Instances instances : census.builds().values()) {
+                writeMap(out, instances.rejectedNames(), ApplicationCodec::write,
+                        (to, names) -> to.all(names, ByteWriter::string));
+                writeMap(out, instances.startupValues(), ByteWriter::string, ByteWriter::string);
+            }
+        }
+    }
+
+    static Frame.Census census(ByteReader in, boolean isExtended) {
+        SortedMap<Build, Instances> builds = map(in, ApplicationCodec::build, ApplicationCodec::instances);
+        if (isExtended) {
+            builds.replaceAll((build, instances) -> instances.with(
+                    map(in, ApplicationCodec::failedPlace, from -> from.all(4, ApplicationCodec::text)),
+                    map(in, ApplicationCodec::text, ApplicationCodec::text)));
+        }
+        return new Frame.Census(builds);
+    }
+
+    private static void write(ByteWriter out, Instances instances) {
+        out.i64(instances.count()).i64(instances.lowestRevision()).field(instances.outdated(), ApplicationCodec::write)
+                .all(instances.outdatedNodes(), ByteWriter::string);
+        writeMap(out, instances.failed(), ApplicationCodec::write, ByteWriter::i64);
+    }
+
+    private static Instances instances(ByteReader in) {
+        return new Instances(in.natural(), in.natural(), outdated(in), in.all(4, ApplicationCodec::text),
+                map(in, ApplicationCodec::failedPlace, ByteReader::natural));
+    }
+
+    static <K, V> void writeMap(ByteWriter out, SortedMap<K, V> map, BiConsumer<ByteWriter, K> key,
+            BiConsumer<ByteWriter, V> value) {
+        out.all(map.entrySet(), (to, entry) -> to.field(entry.getKey(), key).field(entry.getValue(), value));
+    }
+
+    /** Each entry must have at least 8 bytes. */
+    static <K extends Comparable<K>, V> SortedMap<K, V> map(ByteReader in, Function<ByteReader, K> key,
+            Function<ByteReader, V> value) {
+        SortedMap<K, V> map = new TreeMap<>();
+        for (int left = in.count(8); left > 0; left--) {
+            map.put(key.apply(in), value.apply(in));
+        }
+        return map;
+    }
+
+    private static List<String> places(ByteReader in) {
+        return in.all(4, ApplicationCodec::text).stream().limit(PLACES_MAX).toList();
+    }
+
+    private static String text(ByteReader in) {
+        String text = in.string();
+        return text.codePointCount(0, text.length()) <= TEXT_LENGTH_MAX ? text
+                : text.substring(0, text.offsetByCodePoints(0, TEXT_LENGTH_MAX));
+    }
+}

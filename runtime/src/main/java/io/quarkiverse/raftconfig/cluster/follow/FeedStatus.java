@@ -1,0 +1,26 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+
+/**
+ * What a node shows to its application and to its followers.
+ *
+ * @param confirmedAtMillis when {@code state} was last known to be the current one. A member that has applied all that it
+ *        knows to be committed, and hears from a leader, says: now
+ * @param path as in {@link Frame.Alive}: empty for a member
+ * @param formerClusters as in {@link Frame.Alive}
+ */
+public record FeedStatus(ClusterId cluster, PublishedState state, long confirmedAtMillis, List<Long> path,
+        List<ClusterId> formerClusters) {
+    public FeedStatus {
+        path = List.copyOf(path);
+        formerClusters = List.copyOf(formerClusters);
+    }
+
+    boolean has(Place place) {
+        return cluster.equals(place.cluster()) && state.revision() >= place.revision();
+    }
+}

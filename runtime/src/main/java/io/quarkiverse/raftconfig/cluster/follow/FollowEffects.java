@@ -1,0 +1,61 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.List;
+
+/**
+ * What the host of a {@link Following} has to do after a step, in this order.
+ *
+ * @param send frames to sources. They are small, and their number is limited by that of the open requests
+ * @param wakeAtMillis when to call {@link Following#step} again at the latest
+ */
+public record FollowEffects(List<Close> close, List<Dial> dial, List<Send> send, List<Answered> answers, long wakeAtMillis) {
+    public FollowEffects {
+        close = List.copyOf(close);
+        dial = List.copyOf(dial);
+        send = List.copyOf(send);
+        answers = List.copyOf(answers);
+    }
+
+    /** Close a connection, or give up opening it. */
+    public record Close(long link, Reason reason) {
+    }
+
+    /** Why a follower leaves a source, or does not follow it. */
+    public enum Reason {
+        /** It follows this node, maybe through others. */
+        RING,
+        /** Nobody has confirmed its state for too long. */
+        AGED,
+        /** It is of another cluster, while that of this node is alive. */
+        OTHER_CLUSTER,
+        /** It is of a cluster that this node has left. */
+        FORMER_CLUSTER,
+        /** It has an earlier state than the present source. */
+        BEHIND,
+        /** It has the same revision with other properties. */
+        DIFFERENT,
+        /** It has sent a step that can't be read or applied. */
+        MALFORMED,
+        /** It has not accepted this node in time. */
+        SILENT,
+        /** It has referred this node to others. */
+        REFERRED,
+        /** Another source has taken its place. */
+        REPLACED
+    }
+
+    /**
+     * Open a connection. If {@code address} is a name with several addresses, use a random one of them.
+     *
+     * @param link names the connection from now on
+     */
+    public record Dial(long link, String address) {
+    }
+
+    public record Send(long link, Frame frame) {
+    }
+
+    /** The answer to an {@link FollowInput.Ask}. The node shows a state that fits it. */
+    public record Answered(Ticket ticket, Reply reply) {
+    }
+}

@@ -1,0 +1,23 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+/** All that can happen to a {@link Following}. */
+public sealed interface FollowInput {
+    record TimePassed() implements FollowInput {
+    }
+
+    /** The connection of {@link FollowEffects.Dial} is open. */
+    record Connected(long link) implements FollowInput {
+    }
+
+    /** A frame of the source. */
+    record Received(long link, Frame frame) implements FollowInput {
+    }
+
+    /** The connection could not be opened, or has ended, or delivered a malformed frame. */
+    record Closed(long link) implements FollowInput {
+    }
+
+    /** A question of the application of this node, or of one of its followers ({@link Serving#received}). */
+    record Ask(Ticket ticket, long timeoutMillis, Question question) implements FollowInput {
+    }
+}

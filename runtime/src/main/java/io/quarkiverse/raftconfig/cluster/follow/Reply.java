@@ -1,0 +1,88 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.usage.Description;
+import io.quarkiverse.raftconfig.cluster.usage.Verdict;
+import io.quarkiverse.raftconfig.raft.Bytes;
+
+/** The answer to a {@link Question}. */
+public sealed interface Reply {
+    /**
+     * The write was applied.
+     *
+     * @param place of a state that shows it
+     * @param outcome an encoded {@code state.Outcome}
+     * @param verdicts of the applications that the member has asked
+     */
+    record Written(Place place, Bytes outcome, Verdicts verdicts) implements Reply {
+    }
+
+    /**
+     * A state at {@code place} or later shows all that was written before the question.
+     *
+     * @param verdicts as in {@link Written}, for a dry run
+     */
+    record ReadAt(Place place, Verdicts verdicts) implements Reply {
+    }
+
+    /**
+     * The answer of an application. A node of an earlier version sends and passes on only the problems.
+     *
+     * @param problems why it rejects the write; empty if it does not
+     * @param description null unless it was asked for its schema
+     */
+    record Checked(List<Problem> problems, Verdict verdict, @Nullable Description description) implements Reply {
+        public Checked {
+            problems = List.copyOf(problems);
+        }
+
+        public Checked(List<Problem> problems) {
+            this(problems, Verdict.NONE, null);
+        }
+    }
+
+    /**
+     * @param name of the property
+     * @param reason what is wrong, and what is allowed; contains no value of a property
+     */
+    record Problem(String name, String reason) {
+    }
+
+    /**
+     * How many followers have the revision, of those that were connected at the time of the question.
+     *
+     * @param followers all of them
+     * @param behind how many of them may lack it
+     * @param lost how many of them have disconnected since: they may follow another node
+     */
+    record Awaited(long followers, long behind, long lost) implements Reply {
+
+        /** Of a node without followers. */
+        public static final Awaited NOBODY = new Awaited(0, 0, 0);
+
+        public Awaited and(Awaited other) {
+            return new Awaited(followers + other.followers, behind + other.behind, lost + other.lost);
+        }
+    }
+
+    /** @param reason for the caller; contains no value of a property */
+    record Failed(QuestionFailure kind, String reason) implements Reply {
+    }
+
+    /** What is known of a failed request. */
+    enum QuestionFailure {
+        /** Certainly not done: no leader was reached. */
+        NO_LEADER,
+        /** It may have been done, or may yet be. */
+        OUTCOME_UNKNOWN,
+        /** Certainly not done: the store is full. */
+        STORE_FULL,
+        /** Certainly not done: too many requests are in progress. */
+        TOO_MANY_REQUESTS,
+        /** Certainly not done: a follower may not write this, or the value is invalid. */
+        REFUSED
+    }
+}

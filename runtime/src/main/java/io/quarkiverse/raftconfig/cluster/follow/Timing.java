@@ -1,0 +1,31 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+/** Times that all nodes of a tree share, in milliseconds. */
+public final class Timing {
+    /** How often a member confirms its state, and a node reports its followers. */
+    public static final long ALIVE_MILLIS = 1_000;
+
+    /** A source is left if nobody has confirmed its state for so long. */
+    public static final long AGE_MILLIS_MAX = 10_000;
+
+    /** How long a follower that starts looks for confirmed values, before it uses others. */
+    public static final long START_MILLIS = 5_000;
+
+    /** The longest random delay between attempts of a follower without a state: its application waits for one. */
+    static final long START_REDIAL_MILLIS_MAX = 1_000;
+
+    /** How long a follower is served after it was referred to others. */
+    static final long LEAVE_MILLIS_MAX = 5_000;
+
+    /** How long a source may take to accept a follower, from the moment it is dialled. */
+    static final long ACCEPT_MILLIS_MAX = 5_000;
+
+    /** The shortest time between two reports. */
+    static final long REPORT_MILLIS_MIN = 250;
+
+    /** The longest random delay before the first new attempt to find a source. It doubles with each one that fails. */
+    static final long REDIAL_MILLIS = 250;
+
+    private Timing() {
+    }
+}

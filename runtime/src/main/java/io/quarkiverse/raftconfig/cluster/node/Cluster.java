@@ -1,0 +1,97 @@
+package io.quarkiverse.raftconfig.cluster.node;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
+import io.quarkiverse.raftconfig.cluster.node.trial.Applications;
+import io.quarkiverse.raftconfig.cluster.node.trial.Checked;
+import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Position;
+
+/**
+ * The cluster, as a member sees it. Its methods can be called from any thread and never block; stages complete on the loop, and
+ * fail with {@link RequestFailedException}.
+ */
+public interface Cluster {
+    /**
+     * Changes the cluster, through the leader.
+     *
+     * @return completes when {@link Node#status} of this node shows the change, or at the timeout if only the leader knows that
+     *         it is made. Fails with the kind {@code OUTCOME_UNKNOWN} if the change was begun and may still be completed, and
+     *         with any other if certainly nothing has changed
+     */
+    <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request);
+
+    /** As {@link Node#check}, for a follower: asks the application on this node too, and shows less of the reasons. */
+    CompletionStage<Checked> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
+
+    /** The applications on all members and followers. */
+    Applications applications();
+
+    /** Lets instances on all nodes try values before they are written. This member conducts the trial. */
+    ConductedTrial conduct(ConductedTrial.Values values);
+
+    /**
+     * Why the last trial of a proposal has failed, if this node has learned it since its start; else null.
+     *
+     * @param proposal its revision
+     */
+    ConductedTrial.@Nullable Failure failedTrial(long proposal);
+
+    /** Whether this node has seen, since its start, the trial that led to {@code revision}. */
+    boolean wasTried(Revision revision);
+
+    /**
+     * Asks the application on another node.
+     *
+     * @return the answer of {@link #answerPeers} there; fails with the kind {@code CONFLICT} if the node can't be asked
+     */
+    CompletionStage<Bytes> askApplication(NodeId node, PeerRequest.ToApplication question);
+
+    /**
+     * Sets the function that answers what other nodes ask the application on this one.
+     *
+     * @param application returns the JSON of {@link PeerResponse.FromApplication}; is called on the loop, and must not block or
+     *        throw
+     */
+    void answerPeers(Function<PeerRequest.ToApplication, CompletionStage<Bytes>> application);
+
+    /** {@link Node#status}, with every membership that was committed before this call; fails as a linearizable read. */
+    CompletionStage<NodeStatus> confirmedStatus(long timeoutMillis);
+
+    /**
+     * Waits until {@code revision} is visible on all members that are connected, and their applications have followed.
+     *
+     * @return for each member that was done before the timeout, what its application has rejected
+     */
+    CompletionStage<SortedMap<NodeId, List<RejectedValues>>> awaitOnMembers(long revision, long timeoutMillis);
+
+    /**
+     * Delays the stop of this node while the cluster would lose its majority by it, because other voters are not connected. If
+     * all connected members are stopping, none of them waits.
+     *
+     * @return completes when {@link Node#stop} may be called, at the latest after this time. Never fails
+     */
+    CompletionStage<Void> delayStop(long timeoutMillis);
+
+    /**
+     * Takes a snapshot of the state of this node, unless the newest one has this state.
+     *
+     * @return the last entry that the newest snapshot covers, once it is durable
+     */
+    CompletionStage<Position> takeSnapshot(long timeoutMillis);
+}

@@ -1,0 +1,71 @@
+package io.quarkiverse.raftconfig.cluster.node;
+
+import io.quarkiverse.raftconfig.cluster.node.host.DiskWatch;
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
+
+/**
+ * Whether this node shows everything that any node has shown to readers before. After a restart it may not: before, it may have
+ * applied entries that were durable only on other nodes. So it makes a linearizable read of its own, after its start and
+ * whenever it may have missed something. Lives on the loop.
+ */
+final class Confirmation extends NodePart {
+    private final NodeRequests requests;
+    private final DiskWatch diskWatch;
+    private final int electionTimeoutMillis;
+    private final Runnable onConfirmed;
+    private long checkedAtMillis;
+    private boolean confirmed;
+    /** One read at a time. */
+    private boolean reading;
+    /** Whether something may have been missed since the read in progress began: then it confirms nothing. */
+    private boolean late;
+
+    Confirmation(HostParts parts, NodeRequests requests, DiskWatch diskWatch, Runnable onConfirmed) {
+        super(parts);
+        this.requests = requests;
+        this.diskWatch = diskWatch;
+        this.electionTimeoutMillis = parts.settings().raft().electionTimeoutMillis();
+        this.onConfirmed = onConfirmed;
+    }
+
+    boolean isThere() {
+        return confirmed;
+    }
+
+    /** To be called with every step, and when the disk does not answer any more, or does again. */
+    void confirmIfDue() {
+        long now = loop.nowMillis();
+        // Each heartbeat causes a step: without one for so long, this process stood still.
+        boolean stoodStill = now - checkedAtMillis > electionTimeoutMillis && !host.isAlone();
+        boolean keepsUp = host.knowsLeader() && !diskWatch.isSilent();
+        checkedAtMillis = now;
+        if (stoodStill || !keepsUp) {
+            confirmed = false;
+            late = reading;
+        }
+        if (keepsUp && !confirmed && !reading && availability.takesPart()) {
+            read();
+        }
+    }
+
+    private void read() {
+        reading = true;
+        late = false;
+        availability.whenDone(requests.confirm(loop.nowMillis() + 2L * electionTimeoutMillis),
+                (state, failure) -> answered(failure == null));
+        requests.flush();
+    }
+
+    private void answered(boolean done) {
+        reading = false;
+        confirmed = done && !late;
+        if (confirmed) {
+            onConfirmed.run();
+        } else if (done) {
+            confirmIfDue();
+        }
+        // A read that failed is repeated with the next step: it may fail at once again.
+    }
+}

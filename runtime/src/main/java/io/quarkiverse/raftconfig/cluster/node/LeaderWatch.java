@@ -1,0 +1,52 @@
+package io.quarkiverse.raftconfig.cluster.node;
+
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.Notifier;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.RaftCore;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+
+/** Logs changes of the leader, and notifies the rest of the node and its listeners. Lives on the loop. */
+final class LeaderWatch extends NodePart {
+    private final Notifier notifier;
+    private final Runnable onChange;
+    private @Nullable NodeId lastLeader;
+    private long lastLeaderTerm;
+
+    LeaderWatch(HostParts parts, Notifier notifier, Runnable onChange) {
+        super(parts);
+        this.notifier = notifier;
+        this.onChange = onChange;
+    }
+
+    /** To be called with every step. Notifies if another node leads than at the last call, or the same in another term. */
+    void notifyOfChange() {
+        RaftCore core = host.core();
+        ReplicaId leader = host.takesPart() ? core.leader() : null;
+        NodeId node = leader == null ? null : leader.node();
+        if (Objects.equals(node, lastLeader) && (node == null || core.term() == lastLeaderTerm)) {
+            return;
+        }
+        log(node);
+        lastLeader = node;
+        lastLeaderTerm = core.term();
+        notifier.leaderChanged(node, core.term());
+        onChange.run();
+    }
+
+    private void log(@Nullable NodeId leader) {
+        if (leader != null) {
+            RaftConfigLog.LOG.leaderChanged(self.node().value(), leader.value(), host.core().term());
+        } else if (lastLeader != null && host.isRemoved()) {
+            RaftConfigLog.LOG.removed(self.node().value());
+        } else if (lastLeader != null) {
+            RaftConfigLog.LOG.leaderLost(self.node().value(), lastLeader.value(), lastLeaderTerm);
+        }
+    }
+}

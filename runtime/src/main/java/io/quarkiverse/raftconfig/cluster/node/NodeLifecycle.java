@@ -1,0 +1,328 @@
+package io.quarkiverse.raftconfig.cluster.node;
+
+import java.util.List;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.random.RandomGenerator;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.host.Appender;
+import io.quarkiverse.raftconfig.cluster.node.host.Applier;
+import io.quarkiverse.raftconfig.cluster.node.host.Availability;
+import io.quarkiverse.raftconfig.cluster.node.host.ClusterAffiliation;
+import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
+import io.quarkiverse.raftconfig.cluster.node.host.Deadlines;
+import io.quarkiverse.raftconfig.cluster.node.host.DiskWatch;
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.Inbox;
+import io.quarkiverse.raftconfig.cluster.node.host.Notifier;
+import io.quarkiverse.raftconfig.cluster.node.host.StateWaits;
+import io.quarkiverse.raftconfig.cluster.node.host.StoreWriter;
+import io.quarkiverse.raftconfig.cluster.node.membership.FoundingHost;
+import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
+import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
+import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
+import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
+import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.raft.FoundingInput;
+import io.quarkiverse.raftconfig.raft.Input;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.raft.RaftCore;
+import io.quarkiverse.raftconfig.raft.Recovered;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+
+/**
+ * Puts the parts of a node together, and takes them from the start to the stop. Lives on the loop.
+ *
+ * <pre>
+ * begin ─ port open ─┬─ blank: found a cluster, or be added to one ─┬─→ takes part ──────────────┬─→ stop
+ *                    └─ of a cluster already ───────────────────────┘        └─→ is degraded ────┘
+ * </pre>
+ */
+final class NodeLifecycle {
+    private final NodeSettings settings;
+    private final Loop loop;
+    private final Lanes lanes;
+    private final PeerTransport transport;
+    private final RandomGenerator random;
+    private final ReplicaId self;
+    private final Availability availability;
+    private final CoreHost host;
+    private final Applier applier;
+    final HostParts parts;
+    final Inbox inbox;
+    private final NodeSnapshots snapshots;
+    private final NodeMembership membership;
+    private final FoundingHost founding;
+    final NodeRequests requests;
+    private final DiskWatch diskWatch;
+    private final LeaderWatch leaderWatch;
+    private final Confirmation confirmation;
+    final StartProgress progress;
+    private final StatusBoard board;
+    final StopDelay stopDelay;
+
+    private Identity identity;
+    private boolean wasRemoved;
+    private long handsOverAtMillis = Long.MIN_VALUE;
+    private @Nullable OrderlyStop stop;
+
+    /** @param state has applied the snapshot of {@code recovered}, and nothing more */
+    NodeLifecycle(NodeSettings settings, RaftNode.Ports ports, RandomGenerator random, Recovered recovered, ConfigState state,
+            Notifier notifier) {
+        RaftStore store = ports.store();
+        this.settings = settings;
+        this.loop = ports.loop();
+        this.lanes = ports.lanes();
+        this.transport = ports.transport();
+        this.random = random;
+        this.identity = store.identity();
+        this.self = identity.replica();
+
+        this.availability = new Availability(self.node(), transport, this::degraded, this::suspended);
+        Deadlines deadlines = new Deadlines(loop);
+        StateWaits waits = new StateWaits(deadlines);
+        StoreWriter writer = new StoreWriter(store, lanes.store(), loop, ports.times(), this::storeCommitted,
+                availability::storeFailed);
+        ClusterAffiliation affiliation = new ClusterAffiliation(identity.clusterId(), store.hasBeenMember(), this::joined);
+        this.host = new CoreHost(core(recovered), self, loop, writer, transport, availability, affiliation);
+        Appender appender = new Appender(host, loop, deadlines, settings, state);
+        this.applier = new Applier(state, recovered, appender, waits, notifier);
+        this.parts = new HostParts(self, settings, loop, ports.times(), store, writer, transport, host, applier, appender,
+                waits, deadlines, availability, affiliation);
+
+        this.snapshots = new NodeSnapshots(parts, lanes.files(), recovered, this::stepped);
+        this.membership = new NodeMembership(parts, this::writeStatus);
+        this.founding = new FoundingHost(parts, random, this::writeStatus, this::found);
+        this.requests = new NodeRequests(parts, membership, this::status);
+        this.inbox = new Inbox(loop, requests::flush);
+        this.diskWatch = new DiskWatch(parts, this::diskChanged);
+        // In a later turn, after the first entry of a new leader is sent: it may have to append many waiting writes.
+        this.leaderWatch = new LeaderWatch(parts, notifier, () -> loop.execute(requests::leaderChanged));
+        this.confirmation = new Confirmation(parts, requests, diskWatch, this::stepped);
+        this.progress = new StartProgress(host.core().lastLog(), affiliation, confirmation);
+        host.begin(applier, snapshots, this::coreStepped);
+        this.board = new StatusBoard(parts, snapshots, membership, founding, diskWatch, progress, identity);
+        this.stopDelay = new StopDelay(parts, this::status);
+    }
+
+    private RaftCore core(Recovered from) {
+        return new RaftCore(self, settings.raft(), from, random, command -> CommandCodec.isReadable(command.toArray()));
+    }
+
+    /** As {@link RaftNode#logMillis}. From any thread. */
+    long logMillis() {
+        return status().reads(FeatureLevel.SHOWN_TIMES) ? parts.appender().clock().millis() : loop.wallClockMillis();
+    }
+
+    /** As {@link RaftNode#knowsLogTime}. From any thread. */
+    boolean knowsLogTime() {
+        return parts.appender().clock().knownMillis() != 0;
+    }
+
+    /** As {@link RaftNode#stops}. From any thread. */
+    int stops() {
+        return parts.appender().clock().stops();
+    }
+
+    /** From any thread. */
+    NodeStatus status() {
+        return board.status();
+    }
+
+    CompletionStage<Position> takeSnapshot(long deadlineMillis) {
+        availability.mustTakePart();
+        return snapshots.take(deadlineMillis);
+    }
+
+    void begin() {
+        membership.begin();
+        PeerTransport.Listener peers = new PeerEvents(parts, inbox, founding, snapshots, requests, stopDelay,
+                this::peersChanged, this::writeStatus);
+        availability.whenDone(
+                transport.start(new PeerTransport.Local(self, identity.clusterId(), awaitsOthers(), FeatureLevel.NEWEST),
+                        peers),
+                (open, failure) -> opened(RequestFailedException.cause(failure)));
+    }
+
+    /** Another member may know the address of this node though this one does not know its own, and a listed node may join. */
+    private boolean awaitsOthers() {
+        return host.core().membership().replicas().stream().anyMatch(member -> !member.equals(self))
+                || settings.members().keySet().stream().anyMatch(node -> !node.equals(self.node()));
+    }
+
+    private void opened(@Nullable Throwable failure) {
+        if (availability.isStopping()) {
+            return;
+        }
+        if (failure != null) {
+            progress.fail(failure);
+            return;
+        }
+        progress.opened();
+        host.feed(new Input.TimePassed());
+        founding.feed(new FoundingInput.TimePassed());
+    }
+
+    /** Makes a new cluster of these voters, and this node the first to have its log. */
+    private void found(SortedSet<ReplicaId> voters) {
+        ClusterId clusterId = new ClusterId(random.nextLong(), random.nextLong());
+        int featureLevel = voters.stream().mapToInt(voter -> transport.featureLevel(voter.node())).min().orElseThrow();
+        Recovered founded = Recovered.founded(host.core().term() + 1,
+                Membership.of(voters, settings.members()).atFeatureLevel(featureLevel));
+        host.halt();
+        StoreWrite write = new StoreWrite(founded.hardState(), founded.entries(), -1, clusterId, null);
+        parts.writer().write(write, () -> {
+            if (!availability.takesPart()) {
+                // It is founded, and the next start continues from there.
+                return;
+            }
+            RaftConfigLog.LOG.founded(self.node().value(), clusterId.toString());
+            parts.affiliation().founded(clusterId);
+            host.restart(core(founded));
+            host.feed(new Input.TimePassed());
+        });
+    }
+
+    private void joined(ClusterId clusterId) {
+        identity = new Identity(self.node(), self.storage(), clusterId);
+        RaftConfigLog.LOG.joined(self.node().value(), clusterId.toString());
+        transport.joined(clusterId);
+        founding.feed(new FoundingInput.Joined());
+    }
+
+    private void degraded(String reason) {
+        halt(reason);
+        progress.fail(new IllegalStateException(reason));
+        if (!availability.isStopping()) {
+            // Else the thread that notifies the listeners may have ended.
+            leaderWatch.notifyOfChange();
+        }
+        writeStatus();
+    }
+
+    /** Fails everything that waits for the state of this node. */
+    private void suspended(String reason) {
+        requests.failAll(reason);
+    }
+
+    /** Stops participating, and fails all requests in progress. */
+    private void halt(String reason) {
+        host.halt();
+        founding.halt();
+        diskWatch.end();
+        requests.failAll(reason);
+        membership.halt();
+        snapshots.halt(reason);
+        parts.deadlines().cancel();
+    }
+
+    /** @param timeoutMillis after which the stage fails; what is still open then is closed when the disk lets it */
+    void stop(long timeoutMillis, CompletableFuture<Void> stopped) {
+        if (!availability.beginStop()) {
+            return;
+        }
+        stop = new OrderlyStop(parts, lanes, this::leave, timeoutMillis, stopped);
+        stop.begin();
+        progress.fail(new IllegalStateException("the node was stopped"));
+        requests.endWaits(Availability.STOPPING);
+        snapshots.endWaits(Availability.STOPPING);
+        writeStatus();
+    }
+
+    /** Requests that are still in progress fail: their outcome is unknown. */
+    private CompletionStage<Void> leave() {
+        host.writeCommitIndex();
+        halt("this node has stopped");
+        return transport.stop();
+    }
+
+    private void storeCommitted() {
+        diskWatch.checkDisk();
+        host.storeCommitted();
+    }
+
+    private void coreStepped() {
+        diskWatch.checkDisk();
+        stepped();
+    }
+
+    private void stepped() {
+        leaderWatch.notifyOfChange();
+        suspendIfStateIsWrong();
+        confirmation.confirmIfDue();
+        boolean isRemoved = host.isRemoved();
+        if (isRemoved && !wasRemoved) {
+            requests.removed();
+        }
+        wasRemoved = isRemoved;
+        membership.stepped();
+        if (stop != null) {
+            stop.stepped();
+        }
+        writeStatus();
+        parts.waits().checkConditions();
+        snapshots.completeRequests();
+        progress.update(applier.lastApplied(), host.core());
+    }
+
+    /** A node with a wrong state hands over the leadership, unless there is no other voter. */
+    private void suspendIfStateIsWrong() {
+        snapshots.compareStateIfDue();
+        Degradation obstacle = applier.obstacle();
+        if (obstacle == null) {
+            availability.resume();
+        } else {
+            availability.suspend(obstacle);
+            // Only a snapshot makes room in the log, and this node can take none unless the leader sends one.
+            if (!applier.awaitsState() && host.core().logBytes() > settings.raft().logBytesMax()) {
+                availability.degrade(obstacle, new IllegalStateException("the log is full"));
+            }
+        }
+        if (availability.suspended() != null && host.isLeader() && loop.nowMillis() >= handsOverAtMillis) {
+            handsOverAtMillis = loop.nowMillis() + settings.raft().electionTimeoutMillis();
+            host.feed(new Input.Transfer(host.awaitAnswer(answer -> {
+            }), anyOtherVoter()));
+        }
+    }
+
+    /** Not the one that is most up to date: it may have a wrong state too, and would hand over to this node again. */
+    private @Nullable ReplicaId anyOtherVoter() {
+        Membership now = host.core().membership();
+        List<ReplicaId> others = now.replicas().stream().filter(it -> now.isVoter(it) && transport.isConnected(it)).toList();
+        return others.isEmpty() ? null : others.get(random.nextInt(others.size()));
+    }
+
+    private void diskChanged() {
+        confirmation.confirmIfDue();
+        writeStatus();
+    }
+
+    private void peersChanged() {
+        snapshots.peersChanged();
+        requests.tryAgain();
+        membership.peersChanged();
+        requests.members().peersChanged();
+        writeStatus();
+    }
+
+    private void writeStatus() {
+        board.write(identity);
+    }
+}

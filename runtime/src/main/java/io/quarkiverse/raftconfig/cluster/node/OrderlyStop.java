@@ -1,0 +1,95 @@
+package io.quarkiverse.raftconfig.cluster.node;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.raft.Answer;
+import io.quarkiverse.raftconfig.raft.Input;
+
+/**
+ * The stop of a node: if it leads, it hands over the leadership, so that the cluster need not find out that it is gone; it
+ * waits briefly for the requests in progress; it disconnects; and it closes the store, after everything that was given to it.
+ * After the timeout the caller gets an error, and the rest happens when the disk lets it. Lives on the loop.
+ */
+final class OrderlyStop extends NodePart {
+    /** How long to wait, at most, for the leadership and for requests in progress. */
+    private static final long PATIENCE_MILLIS_MAX = 500;
+
+    private final Lanes lanes;
+    private final Supplier<CompletionStage<Void>> leave;
+    private final CompletableFuture<Void> stopped;
+    private final Loop.Timer patience;
+    private final Loop.Timer limit;
+    private boolean handingOver;
+    private boolean leaving;
+
+    /**
+     * @param leave ends the node's part in the cluster, and completes when it has disconnected
+     * @param stopped completed when all is closed; fails after {@code timeoutMillis}
+     */
+    OrderlyStop(HostParts parts, Lanes lanes, Supplier<CompletionStage<Void>> leave, long timeoutMillis,
+            CompletableFuture<Void> stopped) {
+        super(parts);
+        this.lanes = lanes;
+        this.leave = leave;
+        this.stopped = stopped;
+        this.limit = loop.schedule(timeoutMillis, () -> timeIsOver(timeoutMillis));
+        this.patience = loop.schedule(Math.min(PATIENCE_MILLIS_MAX, timeoutMillis / 4), this::leave);
+    }
+
+    void begin() {
+        if (host.isLeader()) {
+            handingOver = true;
+            long ticket = host.awaitAnswer(answer -> {
+                if (answer instanceof Answer.Refused) {
+                    handedOver();
+                }
+            });
+            host.feed(new Input.Transfer(ticket, null));
+        } else {
+            deadlines.whenEmpty(this::leave);
+        }
+    }
+
+    /** To be called with every step. The node that takes over may need this node's vote, so its success is waited for. */
+    void stepped() {
+        if (host.otherLeader() != null) {
+            handedOver();
+        }
+    }
+
+    private void handedOver() {
+        if (handingOver) {
+            handingOver = false;
+            deadlines.whenEmpty(this::leave);
+        }
+    }
+
+    private void leave() {
+        patience.cancel();
+        if (!leaving) {
+            leaving = true;
+            leave.get().whenComplete((left, failure) -> close());
+        }
+    }
+
+    /** A second call has no effect. */
+    private void close() {
+        writer.close(lanes.close(), () -> {
+            limit.cancel();
+            stopped.complete(null);
+        });
+    }
+
+    private void timeIsOver(long timeoutMillis) {
+        stopped.completeExceptionally(new TimeoutException("the node had not stopped after " + timeoutMillis + " ms"));
+        leave();
+        close();
+    }
+}

@@ -1,0 +1,91 @@
+package io.quarkiverse.raftconfig.cluster.node;
+
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.Inbox;
+import io.quarkiverse.raftconfig.cluster.node.membership.FoundingHost;
+import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
+import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
+import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.FoundingInput;
+import io.quarkiverse.raftconfig.raft.FoundingMessage;
+import io.quarkiverse.raftconfig.raft.Input;
+import io.quarkiverse.raftconfig.raft.Message;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+
+/**
+ * Gives what comes from peers to the part of the node that it is for. Lives on the loop.
+ *
+ * @param onPeers runs when a peer has connected or gone
+ * @param onReason runs when there is another reason why one is not connected
+ */
+record PeerEvents(HostParts parts, Inbox inbox, FoundingHost founding, NodeSnapshots snapshots, NodeRequests requests,
+        StopDelay stopDelay, Runnable onPeers, Runnable onReason) implements PeerTransport.Listener {
+
+    @Override
+    public void received(Message message) {
+        if (parts.affiliation().listensTo(message.from())) {
+            parts.host().feed(new Input.Received(message));
+        }
+    }
+
+    @Override
+    public void received(ReplicaId from, FoundingMessage message) {
+        founding.feed(new FoundingInput.Received(from, message));
+    }
+
+    @Override
+    public CompletionStage<PeerResponse> requested(ReplicaId from, PeerRequest request) {
+        Degradation suspended = parts.availability().suspended();
+        boolean needsState = request instanceof PeerRequest.Propose || request instanceof PeerRequest.AwaitRevision;
+        if (request instanceof PeerRequest.Stopping) {
+            return stopDelay.answer();
+        } else if (!parts.availability().takesPart()) {
+            return PeerResponse.failed(RequestFailure.NO_LEADER, "the node asked does not take part any more");
+        } else if (suspended != null && needsState) {
+            return PeerResponse.failed(RequestFailure.NO_LEADER, suspended.reason());
+        } else if (request instanceof PeerRequest.InstallSnapshot chunk) {
+            return parts.affiliation().listensTo(from) ? snapshots.receive(from, chunk)
+                    : PeerResponse.failed(RequestFailure.NO_LEADER, "the node asked belongs to another cluster");
+        } else if (request instanceof PeerRequest.CompareState question) {
+            return snapshots.answer(question);
+        }
+        inbox.turn();
+        return requests.answer(from, request);
+    }
+
+    @Override
+    public void connected(ReplicaId peer, @Nullable ClusterId clusterId) {
+        parts.affiliation().shown(peer.node(), clusterId);
+        founding.feed(new FoundingInput.Connected(peer, clusterId != null));
+        onPeers.run();
+    }
+
+    @Override
+    public void unreachable(ReplicaId peer) {
+        parts.host().feed(new Input.Unreachable(peer));
+        onPeers.run();
+    }
+
+    @Override
+    public void notConnected(NodeId peer, String reason) {
+        onReason.run();
+    }
+
+    @Override
+    public void unreadable(ReplicaId peer, Degradation why, Throwable cause) {
+        // A peer of no cluster, or of another one, has nothing that this node needs.
+        if (!parts.affiliation().isBlank(peer.node()) && parts.affiliation().listensTo(peer)) {
+            parts.availability().degrade(why, cause);
+        }
+    }
+}

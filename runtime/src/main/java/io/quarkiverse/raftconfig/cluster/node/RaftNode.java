@@ -1,0 +1,385 @@
+package io.quarkiverse.raftconfig.cluster.node;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.FrameCodec;
+import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
+import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.node.host.Notifier;
+import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
+import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
+import io.quarkiverse.raftconfig.cluster.node.trial.Application;
+import io.quarkiverse.raftconfig.cluster.node.trial.Applications;
+import io.quarkiverse.raftconfig.cluster.node.trial.Checked;
+import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.cluster.node.trial.Followers;
+import io.quarkiverse.raftconfig.cluster.node.trial.NodesBelow;
+import io.quarkiverse.raftconfig.cluster.node.trial.OtherMembers;
+import io.quarkiverse.raftconfig.cluster.node.trial.ParticipantHost;
+import io.quarkiverse.raftconfig.cluster.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
+import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.raft.Recovered;
+
+/** A member of a cluster, or a node that is to become one. */
+public final class RaftNode implements Node, Cluster {
+    private final Loop loop;
+    private final ConfigState state;
+    private final Notifier notifier;
+    private final NodeLifecycle lifecycle;
+    private final NodeRequests requests;
+    private final WorkTimes times;
+    private final int inFlightMax;
+    private final Semaphore writes;
+    private final Semaphore reads;
+    private final Semaphore checks;
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final OtherMembers others = this::askAboutFollowers;
+    private final Applications applications;
+    private final ParticipantHost participant;
+    private final NodesBelow below = new NodesBelow(others, this::followers, () -> status().leader());
+    private volatile Followers followers = Followers.NONE;
+
+    /**
+     * The ports of a node. It closes store, transport and lanes when its start fails, and when it is stopped. The caller ends
+     * the loop, after {@link #stop}.
+     */
+    public record Ports(Loop loop, Lanes lanes, RaftStore store, PeerTransport transport, WorkTimes times) {
+    }
+
+    private RaftNode(NodeSettings settings, Ports ports, RandomGenerator random) {
+        this.loop = ports.loop();
+        this.times = ports.times();
+        Recovered recovered = ports.store().recovered();
+        this.state = NodeSnapshots.stateAtStart(ports.store(), recovered);
+        this.notifier = new Notifier(ports.lanes().notifier(), ports.store().identity().nodeId());
+        this.lifecycle = new NodeLifecycle(settings, ports, random, recovered, state, notifier);
+        refuseForbiddenPeers(settings, lifecycle.status());
+        this.requests = lifecycle.requests;
+        this.applications = new Applications(others, this::askForCheck, this::followers, loop);
+        this.participant = new ParticipantHost(status().identity().nodeId().value(), status().identity().storageId().low(),
+                loop);
+        requests.members().answerForFollowers(this::answerAboutFollowers, connected -> {
+            applications.connected(connected);
+            below.connected(connected);
+        });
+        this.inFlightMax = settings.inFlightMax();
+        this.writes = new Semaphore(inFlightMax);
+        this.reads = new Semaphore(inFlightMax);
+        this.checks = new Semaphore(inFlightMax);
+    }
+
+    private static void refuseForbiddenPeers(NodeSettings settings, NodeStatus status) {
+        if (!settings.membership().peersAllowed() && !status.peers().isEmpty()) {
+            throw new PeersNotAllowedException(status.peers().keySet());
+        }
+    }
+
+    /**
+     * Reads the store, on the calling thread, and begins to participate. On return {@link #state} shows the last known state;
+     * {@link #firstState} completes when there is one, or fails if the start fails after this.
+     *
+     * @param random draws election timeouts, and the id of a new cluster
+     * @throws StoreDamagedException if the store is damaged
+     * @throws PeersNotAllowedException if the store has a cluster of several nodes, and the settings allow none
+     */
+    public static RaftNode start(NodeSettings settings, Ports ports, RandomGenerator random) {
+        RaftNode node;
+        try {
+            node = new RaftNode(settings, ports, random);
+        } catch (RuntimeException e) {
+            Cleanups cleanups = new Cleanups();
+            cleanups.add(ports.lanes().close());
+            cleanups.add(ports.store()::close);
+            cleanups.add(() -> ports.loop().execute(ports.transport()::stop));
+            cleanups.runAfter(e);
+            throw e;
+        }
+        node.loop.execute(node.lifecycle::begin);
+        return node;
+    }
+
+    @Override
+    public CompletionStage<Void> firstState() {
+        return lifecycle.progress.firstState();
+    }
+
+    @Override
+    public CompletionStage<Void> caughtUp() {
+        return lifecycle.progress.caughtUp();
+    }
+
+    @Override
+    public CompletionStage<Outcome> propose(Command command, long timeoutMillis) {
+        return times.write(span -> begin(writes, timeoutMillis, deadline -> requests.write(command, span, deadline)));
+    }
+
+    @Override
+    public CompletionStage<PublishedState> readLinearizable(long timeoutMillis) {
+        return times.read(() -> begin(reads, timeoutMillis, requests::read));
+    }
+
+    @Override
+    public CompletionStage<NodeStatus> confirmedStatus(long timeoutMillis) {
+        // The loop writes the status at the end of each step.
+        return readLinearizable(timeoutMillis).thenApplyAsync(state -> status(), loop::execute);
+    }
+
+    @Override
+    public CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis) {
+        PublishedState now = state();
+        if (now.revision() >= revision) {
+            return CompletableFuture.completedFuture(now);
+        }
+        return begin(reads, timeoutMillis, deadline -> requests.awaitRevision(revision, deadline));
+    }
+
+    @Override
+    public CompletionStage<SortedMap<NodeId, List<RejectedValues>>> awaitOnMembers(long revision, long timeoutMillis) {
+        return begin(reads, timeoutMillis, deadline -> requests.members().awaitOnMembers(revision, deadline));
+    }
+
+    @Override
+    public <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request) {
+        return begin(writes, request.timeoutMillis(), deadline -> requests.askLeader(request, deadline));
+    }
+
+    @Override
+    public CompletionStage<Void> delayStop(long timeoutMillis) {
+        return lifecycle.stopDelay.begin(timeoutMillis);
+    }
+
+    @Override
+    public CompletionStage<Position> takeSnapshot(long timeoutMillis) {
+        return begin(writes, timeoutMillis, lifecycle::takeSnapshot);
+    }
+
+    @Override
+    public void answerPeers(Function<PeerRequest.ToApplication, CompletionStage<Bytes>> application) {
+        requests.members().answerWith(application);
+    }
+
+    @Override
+    public CompletionStage<Bytes> askApplication(NodeId node, PeerRequest.ToApplication question) {
+        return begin(reads, question.timeoutMillis(), deadline -> requests.members().askApplication(node, question));
+    }
+
+    @Override
+    public Cluster cluster() {
+        return this;
+    }
+
+    @Override
+    public PublishedState state() {
+        return state.published();
+    }
+
+    @Override
+    public long logMillis() {
+        return lifecycle.logMillis();
+    }
+
+    @Override
+    public boolean knowsLogTime() {
+        return lifecycle.knowsLogTime();
+    }
+
+    @Override
+    public long wallClockMillis() {
+        return loop.wallClockMillis();
+    }
+
+    @Override
+    public int stops() {
+        return lifecycle.stops();
+    }
+
+    @Override
+    public long nowMillis() {
+        return loop.nowMillis();
+    }
+
+    @Override
+    public NodeStatus status() {
+        return lifecycle.status();
+    }
+
+    @Override
+    public long ageMillis() {
+        return 0;
+    }
+
+    @Override
+    public Followers followers() {
+        return followers;
+    }
+
+    @Override
+    public CompletionStage<Reply.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
+        return followers.await(revision, timeoutMillis).thenCombine(
+                others.ask(member -> true, new Question.Await(revision), timeoutMillis),
+                (awaited, replies) -> replies.stream().filter(Reply.Awaited.class::isInstance).map(Reply.Awaited.class::cast)
+                        .reduce(awaited, Reply.Awaited::and));
+    }
+
+    private CompletionStage<List<Bytes>> askAboutFollowers(Predicate<NodeId> members, Bytes message, long timeoutMillis) {
+        return begin(reads, timeoutMillis,
+                deadline -> requests.members().askAboutFollowers(members, message, deadline));
+    }
+
+    private CompletionStage<List<Bytes>> askForCheck(Predicate<NodeId> members, Bytes message, long timeoutMillis) {
+        return begin(checks, timeoutMillis, deadline -> requests.members().askAboutFollowers(members, message, deadline));
+    }
+
+    private CompletionStage<Bytes> answerAboutFollowers(NodeId from, Bytes message) {
+        Frame frame = FrameCodec.decode(message);
+        CompletionStage<? extends Reply> reply;
+        if (frame instanceof Frame.Builds report) {
+            applications.announced(from, report.builds());
+            return CompletableFuture.completedFuture(message);
+        } else if (frame instanceof Frame.Census) {
+            return applications.census().thenApply(FrameCodec::encode);
+        } else if (frame instanceof Frame.Try request) {
+            return CompletableFuture.completedFuture(FrameCodec.encode(participant.onTry(request, followers)));
+        } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Await await) {
+            reply = followers.await(await.revision(), Question.Await.shorter(ask.timeoutMillis()));
+        } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
+            reply = applications.answer(check, ask.timeoutMillis());
+        } else {
+            return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.CONFLICT,
+                    "this version does not know the question"));
+        }
+        return reply.thenApply(it -> FrameCodec.encode(new Frame.Answer(0, it)));
+    }
+
+    @Override
+    public boolean mayMeetOtherBuilds() {
+        return applications.builds().size() > 1;
+    }
+
+    @Override
+    public boolean isProfileOfAnother(String profile) {
+        return applications.isProfileOfAnother(profile);
+    }
+
+    @Override
+    public Applications applications() {
+        return applications;
+    }
+
+    @Override
+    public void runs(Application application) {
+        participant.runs(application);
+        applications.runs(application);
+        requests.members().followWith(application::catchUpWith);
+    }
+
+    @Override
+    public ConductedTrial conduct(ConductedTrial.Values values) {
+        return new ConductedTrial(loop, participant, below, ThreadLocalRandom.current().nextLong(), applications::builds,
+                values);
+    }
+
+    @Override
+    public ConductedTrial.@Nullable Failure failedTrial(long proposal) {
+        return participant.failureOf(proposal);
+    }
+
+    @Override
+    public boolean wasTried(Revision revision) {
+        return participant.wasTried(revision);
+    }
+
+    @Override
+    public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+        return applications.check(inquiry, false, isDryRun, timeoutMillis);
+    }
+
+    @Override
+    public CompletionStage<Checked> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+        return applications.check(inquiry, true, isDryRun, timeoutMillis);
+    }
+
+    /** @param own the followers of this member only */
+    public void serves(Followers own) {
+        followers = own;
+        own.onNewBuilds(applications::announce);
+    }
+
+    @Override
+    public int writesInProgress() {
+        return inFlightMax - writes.availablePermits();
+    }
+
+    @Override
+    public int readsInProgress() {
+        return inFlightMax - reads.availablePermits();
+    }
+
+    @Override
+    public void addListener(NodeListener listener) {
+        notifier.add(listener);
+    }
+
+    @Override
+    public CompletionStage<Void> stop(long timeoutMillis) {
+        loop.execute(() -> lifecycle.stop(timeoutMillis, stopped));
+        return stopped;
+    }
+
+    NodeLifecycle lifecycle() {
+        return lifecycle;
+    }
+
+    /**
+     * The limit is checked on the caller's thread: so no more requests than this ever wait for the loop.
+     *
+     * @param call gets the deadline, on the loop
+     */
+    private <T> CompletionStage<T> begin(Semaphore permits, long timeoutMillis, LongFunction<CompletionStage<T>> call) {
+        if (stopped.isDone()) {
+            return CompletableFuture.failedFuture(
+                    new RequestFailedException(RequestFailure.NO_LEADER, "this node has stopped"));
+        }
+        if (!permits.tryAcquire()) {
+            return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.TOO_MANY_REQUESTS,
+                    "too many requests are in progress on this node: try again later, or through another node"));
+        }
+        return CompletableFuture.completedFuture(loop.nowMillis() + timeoutMillis)
+                .thenComposeAsync(call::apply, lifecycle.inbox::add)
+                .whenComplete((done, failure) -> permits.release());
+    }
+}

@@ -1,0 +1,85 @@
+package io.quarkiverse.raftconfig.cluster.node;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.host.DiskWatch;
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.membership.FoundingHost;
+import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
+import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
+import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.raft.CatchUpProgress;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.RaftCore;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.raft.Role;
+
+/** Shows the status of the node to any thread. Written on the loop after each step. */
+final class StatusBoard extends NodePart {
+    private final NodeSnapshots snapshots;
+    private final NodeMembership membership;
+    private final FoundingHost founding;
+    private final DiskWatch diskWatch;
+    private final StartProgress progress;
+    private volatile NodeStatus status;
+
+    StatusBoard(HostParts parts, NodeSnapshots snapshots, NodeMembership membership, FoundingHost founding, DiskWatch diskWatch,
+            StartProgress progress, Identity identity) {
+        super(parts);
+        this.snapshots = snapshots;
+        this.membership = membership;
+        this.founding = founding;
+        this.diskWatch = diskWatch;
+        this.progress = progress;
+        this.status = now(identity);
+    }
+
+    /** From any thread. */
+    NodeStatus status() {
+        return status;
+    }
+
+    void write(Identity identity) {
+        status = now(identity);
+    }
+
+    private NodeStatus now(Identity identity) {
+        RaftCore core = host.core();
+        boolean takesPart = host.takesPart();
+        ReplicaId leader = takesPart ? core.leader() : null;
+        Role role = takesPart || core.role() == Role.LEARNER ? core.role() : Role.FOLLOWER;
+        SortedMap<NodeId, CatchUpProgress> catchUp = new TreeMap<>();
+        core.catchUp().forEach((replica, peerProgress) -> catchUp.put(replica.node(), peerProgress));
+        return new NodeStatus(identity, role, core.term(), leader == null ? null : leader.node(), core.commitIndex(),
+                applier.lastApplied().index(), core.lastLog().index(), snapshots.newest().last().index(),
+                applier.published().revision(), core.logBytes(), core.membership(), core.membershipIndex(),
+                core.committedMembership(),
+                core.committedMembershipIndex(), core.isChangingMembership(), catchUp, transport.connected(),
+                transport.inPlainText(), transport.notConnected(), core.matchIndexes(), progress.hasState(),
+                takesPart && progress.isCaughtUp(applier.lastApplied(), core), availability.isStopping(), degradation(),
+                progress.hasState() ? null : waitingFor(identity));
+    }
+
+    private @Nullable Degradation degradation() {
+        if (availability.degraded() != null) {
+            return availability.degraded();
+        } else if (availability.suspended() != null) {
+            return availability.suspended();
+        }
+        return diskWatch.isSilent() ? Degradation.SILENT_DISK : null;
+    }
+
+    private String waitingFor(Identity identity) {
+        String joining = membership.waitingFor();
+        if (!progress.isOpen()) {
+            return "its peer port";
+        }
+        return joining != null ? joining : founding.waitingFor(identity.clusterId() == null, transport);
+    }
+}

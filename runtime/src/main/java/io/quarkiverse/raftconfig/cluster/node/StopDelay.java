@@ -1,0 +1,87 @@
+package io.quarkiverse.raftconfig.cluster.node;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.raft.NodeId;
+
+/**
+ * Delays the stop of a node without which the cluster has no majority, until another voter connects or the timeout expires.
+ * If all connected members are stopping, none of them waits.
+ */
+final class StopDelay extends NodePart {
+    private static final int CHECK_MILLIS = 100;
+    private static final int ANSWER_MILLIS_MAX = 1_000;
+
+    private final Supplier<NodeStatus> status;
+    private volatile boolean isToStop;
+
+    StopDelay(HostParts parts, Supplier<NodeStatus> status) {
+        super(parts);
+        this.status = status;
+    }
+
+    /** As {@link Cluster#delayStop}. From any thread. */
+    CompletionStage<Void> begin(long timeoutMillis) {
+        isToStop = true;
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        NodeStatus now = status.get();
+        if (!now.isNeededForMajority()) {
+            over.complete(null);
+            return over;
+        }
+        if (timeoutMillis > 0) {
+            RaftConfigLog.LOG.stopWaits(self.node().value(),
+                    now.missingVoters().stream().map(NodeId::value).collect(Collectors.joining(", ")), timeoutMillis);
+        }
+        long deadlineMillis = loop.nowMillis() + timeoutMillis;
+        loop.execute(() -> check(deadlineMillis, over));
+        return over;
+    }
+
+    /** For a peer that is to stop. */
+    CompletionStage<PeerResponse> answer() {
+        return isToStop ? CompletableFuture.completedFuture(new PeerResponse.Done())
+                : PeerResponse.failed(RequestFailure.CONFLICT, "this node is not stopping");
+    }
+
+    private void check(long deadlineMillis, CompletableFuture<Void> over) {
+        if (!availability.takesPart() || !status.get().isNeededForMajority()) {
+            over.complete(null);
+        } else if (loop.nowMillis() >= deadlineMillis) {
+            RaftConfigLog.LOG.stopsWithoutMajority(self.node().value());
+            over.complete(null);
+        } else {
+            askOthers(deadlineMillis, over);
+        }
+    }
+
+    private void askOthers(long deadlineMillis, CompletableFuture<Void> over) {
+        List<CompletableFuture<Boolean>> answers = status.get().membership().replicas().stream()
+                .filter(it -> !it.equals(self) && transport.isConnected(it)).map(it -> isToStop(it.node())).toList();
+        availability.whenDone(CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)), (done, failure) -> {
+            if (answers.stream().allMatch(CompletableFuture::join)) {
+                RaftConfigLog.LOG.allStop(self.node().value());
+                over.complete(null);
+            } else {
+                loop.schedule(CHECK_MILLIS, () -> check(deadlineMillis, over));
+            }
+        });
+    }
+
+    /** Never fails. A node of an earlier version does not know the question, and so counts as one that stays. */
+    private CompletableFuture<Boolean> isToStop(NodeId member) {
+        return transport.request(member, new PeerRequest.Stopping(), ANSWER_MILLIS_MAX)
+                .handle((response, failure) -> response instanceof PeerResponse.Done).toCompletableFuture();
+    }
+}

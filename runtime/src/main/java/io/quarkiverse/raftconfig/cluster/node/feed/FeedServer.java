@@ -1,0 +1,293 @@
+package io.quarkiverse.raftconfig.cluster.node.feed;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+import org.jboss.logging.Logger;
+
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Outdated;
+import io.quarkiverse.raftconfig.cluster.follow.Packets;
+import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.Serving;
+import io.quarkiverse.raftconfig.cluster.follow.SubtreeSummary;
+import io.quarkiverse.raftconfig.cluster.follow.Ticket;
+import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
+import io.quarkiverse.raftconfig.cluster.node.trial.Application;
+import io.quarkiverse.raftconfig.cluster.node.trial.Followers;
+import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.raft.codec.MalformedException;
+
+/**
+ * Carries the frames between {@link Serving} and the links of the followers. Lives on its loop, except for {@link Followers}.
+ */
+final class FeedServer implements Followers {
+    private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".node.feed.FeedServer");
+    private static final long TICK_MILLIS = Timing.ALIVE_MILLIS / 2;
+    private static final long TICK_MILLIS_WHILE_AWAITED = 50;
+
+    private final Loop loop;
+    private final Serving serving;
+    private final BiConsumer<FeedLink, FollowInput.Ask> questions;
+    private final Map<Long, FeedLink> links = new ConcurrentSkipListMap<>();
+    private final Alarm tick;
+    private final List<Wait> waits = new ArrayList<>();
+    /** Questions to followers, by link and id. */
+    private final Map<Ticket, Asked> asked = new HashMap<>();
+    /** What to do with an answer during a trial, by link. */
+    private final Map<Long, Consumer<Frame.Tried>> tried = new HashMap<>();
+    private long lastLink = Ticket.OWN;
+    private long lastQuestion;
+    private Runnable onNewBuilds = () -> {
+    };
+    private volatile SubtreeSummary below = SubtreeSummary.NONE;
+    private volatile Outdated outdated = Outdated.NONE;
+    private volatile boolean stopped;
+    private volatile SortedSet<Build> builds = Collections.emptySortedSet();
+
+    private record Wait(long revision, SortedMap<Long, SubtreeSummary> followers, long deadlineMillis,
+            CompletableFuture<Reply.Awaited> answer) {
+    }
+
+    private record Asked(Question.Check question, long deadlineMillis, CompletableFuture<Reply> answer) {
+    }
+
+    /** @param questions gets what the followers ask, and the link of the one that asks */
+    FeedServer(Loop loop, Serving serving, BiConsumer<FeedLink, FollowInput.Ask> questions) {
+        this.loop = loop;
+        this.serving = serving;
+        this.questions = questions;
+        this.tick = new Alarm(loop, () -> {
+            updateBuilds();
+            serveAll();
+        });
+    }
+
+    void accept(FeedLink link) {
+        long number = ++lastLink;
+        Packets packets = new Packets();
+        links.put(number, link);
+        link.listen(new FeedLink.Listener() {
+            @Override
+            public void received(byte[] packet) {
+                try {
+                    Frame frame = packets.received(packet);
+                    if (frame != null) {
+                        FeedServer.this.received(number, link, frame);
+                    }
+                } catch (MalformedException e) {
+                    LOG.debugf("A follower at %s has sent what can't be read: %s", link.host(), e.getMessage());
+                    close(number);
+                }
+            }
+
+            @Override
+            public void hasRoom() {
+                serve(number, link);
+            }
+
+            @Override
+            public void ended(String reason) {
+                LOG.debugf("The follower at %s has left: %s", link.host(), reason);
+                forget(number);
+            }
+        });
+        tick.setToEarlierOf(loop.nowMillis() + TICK_MILLIS);
+    }
+
+    private void received(long number, FeedLink link, Frame frame) {
+        FollowInput.Ask question = serving.received(loop.nowMillis(), number, frame, link.mayServe());
+        if (question != null) {
+            questions.accept(link, question);
+        } else if (frame instanceof Frame.Answer answer) {
+            answered(new Ticket(number, answer.id()), answer.reply());
+        } else if (frame instanceof Frame.Tried answer) {
+            Optional.ofNullable(tried.get(number)).ifPresent(it -> it.accept(answer));
+        }
+        serve(number, link);
+    }
+
+    /** Sends the answer to a question of a follower, unless that has left. */
+    void answer(Ticket ticket, Reply reply) {
+        FeedLink link = links.get(ticket.link());
+        if (link != null) {
+            serving.answer(ticket, reply);
+            serve(ticket.link(), link);
+        }
+    }
+
+    /** Sends every follower what it lacks, as far as its link has room. To be called after each change. */
+    void serveAll() {
+        for (long over : serving.over(loop.nowMillis())) {
+            close(over);
+        }
+        links.forEach(this::serve);
+        below = serving.below();
+        outdated = serving.outdated();
+        waits.removeIf(this::isOver);
+        if (!links.isEmpty()) {
+            tick.setToEarlierOf(loop.nowMillis() + (waits.isEmpty() ? TICK_MILLIS : TICK_MILLIS_WHILE_AWAITED));
+        }
+    }
+
+    /** Only now and then: a follower must not make the members announce builds all the time. */
+    private void updateBuilds() {
+        SortedSet<Build> now = serving.builds();
+        if (now != builds && !now.equals(builds)) {
+            builds = now;
+            onNewBuilds.run();
+        }
+    }
+
+    private boolean isOver(Wait wait) {
+        Reply.Awaited now = serving.awaited(wait.revision, wait.followers);
+        boolean isOver = now.behind() == 0 || loop.nowMillis() >= wait.deadlineMillis || wait.answer.isDone();
+        if (isOver) {
+            wait.answer.complete(now);
+        }
+        return isOver;
+    }
+
+    @Override
+    public SubtreeSummary below() {
+        return below;
+    }
+
+    @Override
+    public Outdated outdated() {
+        return outdated;
+    }
+
+    @Override
+    public CompletionStage<Reply.Awaited> await(long revision, long timeoutMillis) {
+        if (stopped) {
+            return Followers.NONE.await(revision, timeoutMillis);
+        }
+        CompletableFuture<Reply.Awaited> answer = new CompletableFuture<>();
+        loop.execute(() -> {
+            waits.add(new Wait(revision, serving.belowByLink(), loop.nowMillis() + timeoutMillis, answer));
+            serveAll();
+        });
+        return answer;
+    }
+
+    @Override
+    public SortedSet<Build> builds() {
+        return builds;
+    }
+
+    @Override
+    public CompletionStage<Frame.Census> census() {
+        return stopped ? Followers.NONE.census() : CompletableFuture.supplyAsync(serving::census, loop::execute);
+    }
+
+    @Override
+    public void onNewBuilds(Runnable listener) {
+        loop.execute(() -> {
+            onNewBuilds = listener;
+            listener.run();
+        });
+    }
+
+    @Override
+    public List<Long> links() {
+        return List.copyOf(links.keySet());
+    }
+
+    @Override
+    public void send(long number, Frame.Try frame, Consumer<Frame.Tried> answer) {
+        loop.execute(() -> {
+            FeedLink link = links.get(number);
+            if (link != null) {
+                tried.put(number, answer);
+                serving.send(number, frame);
+                serve(number, link);
+            }
+        });
+    }
+
+    @Override
+    public CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
+        if (stopped) {
+            return Followers.NONE.ask(question, timeoutMillis);
+        }
+        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        loop.execute(() -> ask(new Asked(question, loop.nowMillis() + timeoutMillis, answer)));
+        return answer;
+    }
+
+    private void ask(Asked pending) {
+        long leftMillis = pending.deadlineMillis - loop.nowMillis();
+        long id = ++lastQuestion;
+        Ticket ticket = new Ticket(leftMillis > 0 ? serving.ask(id, leftMillis, pending.question) : Ticket.OWN, id);
+        FeedLink link = links.get(ticket.link());
+        if (link == null) {
+            pending.answer.complete(Application.NOT_CHECKED);
+            return;
+        }
+        asked.put(ticket, pending);
+        loop.schedule(leftMillis, () -> answered(ticket, Application.NOT_CHECKED));
+        serve(ticket.link(), link);
+    }
+
+    /** Ignored if the question has an answer, or was for another follower. */
+    private void answered(Ticket ticket, Reply reply) {
+        Asked pending = asked.remove(ticket);
+        if (pending != null) {
+            pending.answer.complete(reply);
+        }
+    }
+
+    private void serve(long number, FeedLink link) {
+        while (!link.isFull()) {
+            Frame next = serving.next(loop.nowMillis(), number);
+            if (next == null) {
+                return;
+            }
+            Packets.of(next).forEach(link::send);
+        }
+    }
+
+    private void close(long number) {
+        FeedLink link = links.get(number);
+        forget(number);
+        if (link != null) {
+            link.close();
+        }
+    }
+
+    private void forget(long number) {
+        links.remove(number);
+        tried.remove(number);
+        serving.closed(number);
+        // Another follower can answer what this one was asked.
+        asked.keySet().stream().filter(it -> it.link() == number).toList()
+                .forEach(it -> ask(Objects.requireNonNull(asked.remove(it))));
+    }
+
+    /** Called before the transport is closed. */
+    void stop() {
+        stopped = true;
+        tick.cancel();
+        waits.forEach(it -> it.answer.complete(serving.awaited(it.revision, it.followers)));
+        List.copyOf(asked.keySet()).forEach(it -> answered(it, Application.NOT_CHECKED));
+    }
+}

@@ -1,0 +1,436 @@
+package io.quarkiverse.raftconfig.cluster.node.feed;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
+import io.quarkiverse.raftconfig.cluster.follow.FollowEffects;
+import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
+import io.quarkiverse.raftconfig.cluster.follow.FollowSettings;
+import io.quarkiverse.raftconfig.cluster.follow.Following;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
+import io.quarkiverse.raftconfig.cluster.follow.Instances;
+import io.quarkiverse.raftconfig.cluster.follow.Packets;
+import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.Serving;
+import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.follow.Verdicts;
+import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
+import io.quarkiverse.raftconfig.cluster.node.host.Deadlines;
+import io.quarkiverse.raftconfig.cluster.node.host.Notifier;
+import io.quarkiverse.raftconfig.cluster.node.host.StateWaits;
+import io.quarkiverse.raftconfig.cluster.node.trial.Application;
+import io.quarkiverse.raftconfig.cluster.node.trial.Checked;
+import io.quarkiverse.raftconfig.cluster.node.trial.Followers;
+import io.quarkiverse.raftconfig.cluster.node.trial.ParticipantHost;
+import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
+import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
+import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.InSession;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Membership;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.raft.StorageId;
+import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
+
+/**
+ * The node of an application that follows a cluster: it has the state, and no part in the algorithm. Writes and linearizable
+ * reads go to a member. What only members can do is rejected.
+ */
+public final class FollowerNode implements Node {
+    /** Stands between the name of a follower and that of its caller, in the history. */
+    public static final char NAME_END = '/';
+
+    private static final PublishedState EMPTY = new ConfigState().published();
+    private static final String STOPPED = "this node has stopped";
+
+    private final Identity unaffiliated;
+    private final Ports ports;
+    private final Loop loop;
+    private final Serving serving;
+    private final FeedServer server;
+    private final Sources sources;
+    private final Notifier notifier;
+    private final Deadlines deadlines;
+    private final StateWaits waits;
+    private final Alarm wake;
+    private final Questions questions;
+    private final ParticipantHost participant;
+    private final CompletableFuture<Void> firstState = new CompletableFuture<>();
+    private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final long startedAtMillis;
+    private @Nullable Following following;
+    private @Nullable Application application;
+    private volatile @Nullable FeedStatus feedStatus;
+    private volatile boolean stopping;
+
+    /** The ports of a follower. It closes lanes and transport when it is stopped. */
+    public record Ports(Loop loop, Lanes lanes, FeedTransport transport, Keeper keeper, WorkTimes times) {
+    }
+
+    /** Keeps the state for the next start. Called on the loop. */
+    public interface Keeper {
+        Keeper NONE = new Keeper() {
+        };
+
+        default void changed(FeedStatus now) {
+        }
+
+        /** The last call. The lanes still accept tasks. */
+        default void stop(FeedStatus last) {
+        }
+    }
+
+    /** @param followersMax how many followers this node serves directly; 0 for none */
+    public FollowerNode(NodeId self, Ports ports, int followersMax, RandomGenerator random) {
+        this.unaffiliated = new Identity(self, new StorageId(random.nextLong(), random.nextLong()), null);
+        this.ports = ports;
+        this.loop = ports.loop();
+        this.startedAtMillis = loop.nowMillis();
+        this.serving = new Serving(followersMax);
+        this.server = new FeedServer(loop, serving, (link, question) -> step(question));
+        this.sources = new Sources(loop, ports.transport(), this::step, this::asked);
+        this.questions = new Questions(loop, this::step);
+        this.participant = new ParticipantHost(self.value(), unaffiliated.storageId().low(), loop);
+        this.notifier = new Notifier(ports.lanes().notifier(), self);
+        this.deadlines = new Deadlines(loop);
+        this.waits = new StateWaits(deadlines);
+        this.wake = new Alarm(loop, () -> step(new FollowInput.TimePassed()));
+    }
+
+    /**
+     * Begins to follow. Called once, from any thread.
+     *
+     * @param kept the state of an earlier start, which is shown until there is a newer one; null for none
+     * @param addresses of the nodes to follow
+     * @param host at which followers reach this node; null if it serves none
+     */
+    public void start(@Nullable FeedStatus kept, List<String> addresses, @Nullable String host, RandomGenerator random) {
+        loop.execute(() -> {
+            if (host == null) {
+                follow(kept, FollowSettings.of(addresses, null), random);
+                return;
+            }
+            ports.transport().open(server::accept).whenComplete((port, failure) -> {
+                if (failure == null) {
+                    follow(kept, FollowSettings.of(addresses, new HostAndPort(host, port).toString()), random);
+                } else {
+                    firstState.completeExceptionally(failure);
+                    caughtUp.completeExceptionally(failure);
+                }
+            });
+        });
+    }
+
+    private void follow(@Nullable FeedStatus kept, FollowSettings settings, RandomGenerator random) {
+        if (kept != null) {
+            serving.publish(kept);
+            show(kept);
+        }
+        following = new Following(settings, serving, random);
+        if (application != null) {
+            following.runs(application.build());
+        }
+        questions.begin();
+        step(new FollowInput.TimePassed());
+    }
+
+    private void step(FollowInput input) {
+        Following current = following;
+        if (current == null || stopping) {
+            return;
+        }
+        FollowEffects effects = current.step(loop.nowMillis(), input);
+        sources.carryOut(effects);
+        FeedStatus now = current.feedStatus();
+        if (now != null) {
+            show(now);
+        }
+        for (FollowEffects.Answered answer : effects.answers()) {
+            if (!questions.answered(answer)) {
+                serving.answer(answer.ticket(), answer.reply());
+            }
+        }
+        wake.setTo(effects.wakeAtMillis());
+        server.serveAll();
+    }
+
+    /** Members ask whether an application can use new values, or let it try them: this one, and those that follow this node. */
+    private void asked(FeedLink source, Frame frame) {
+        if (frame instanceof Frame.Try request && following != null) {
+            following.stay(loop.nowMillis());
+            Packets.of(participant.onTry(request, server)).forEach(source::send);
+        } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
+            Application current = application;
+            CompletionStage<Reply> reply = current != null && current.build().equals(check.build())
+                    ? current.answer(check, ask.timeoutMillis())
+                    : server.ask(check, ask.timeoutMillis());
+            reply.thenAcceptAsync(it -> Packets.of(new Frame.Answer(ask.id(), it)).forEach(source::send), loop::execute);
+        }
+    }
+
+    @Override
+    public void runs(Application application) {
+        participant.runs(application);
+        loop.execute(() -> {
+            this.application = application;
+            if (following != null) {
+                following.runs(application.build());
+                step(new FollowInput.TimePassed());
+            }
+        });
+    }
+
+    @Override
+    public void reportCondition(Instances condition) {
+        loop.execute(() -> {
+            if (following != null) {
+                following.reportCondition(condition);
+            }
+        });
+    }
+
+    /** Members ask the other applications when they get the write. */
+    @Override
+    public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+        return CompletableFuture.completedFuture(Checked.BY_NOBODY);
+    }
+
+    private void show(FeedStatus now) {
+        boolean isFirst = feedStatus == null;
+        PublishedState before = state();
+        PublishedState state = now.state();
+        feedStatus = now;
+        waits.published(state.lastApplied(), state.revision());
+        if (isFirst || before.revision() != state.revision() || before.repairs() != state.repairs()) {
+            notifier.stateChanged(before, state);
+            if (following != null) {
+                ports.keeper().changed(now);
+            }
+        }
+        firstState.complete(null);
+        if (isCurrent(now)) {
+            caughtUp.complete(null);
+        }
+    }
+
+    /** Whether a member has confirmed lately that this is the current state. */
+    private boolean isCurrent(FeedStatus status) {
+        return loop.nowMillis() - status.confirmedAtMillis() <= Timing.AGE_MILLIS_MAX;
+    }
+
+    @Override
+    public long ageMillis() {
+        FeedStatus now = feedStatus;
+        return Math.max(0, loop.nowMillis() - (now == null ? startedAtMillis : now.confirmedAtMillis()));
+    }
+
+    /** Whether a node has rejected the credentials of this one. Then the settings are wrong, and the store is not down. */
+    public boolean isRejected() {
+        return sources.isRejected();
+    }
+
+    /** Whether this node has looked for confirmed values for as long as a start should take, with the right credentials. */
+    public boolean hasWaitedEnough() {
+        return loop.nowMillis() - startedAtMillis >= Timing.START_MILLIS && !isRejected();
+    }
+
+    @Override
+    public Followers followers() {
+        return server;
+    }
+
+    @Override
+    public CompletionStage<Reply.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
+        return questions.ask(new Question.Await(revision), timeoutMillis, Reply.Awaited.class)
+                .exceptionallyCompose(failure -> server.await(revision, 0));
+    }
+
+    @Override
+    public CompletionStage<Void> firstState() {
+        return firstState;
+    }
+
+    @Override
+    public CompletionStage<Void> caughtUp() {
+        return caughtUp;
+    }
+
+    @Override
+    public CompletionStage<Outcome> propose(Command command, long timeoutMillis) {
+        return propose(command, timeoutMillis, verdicts -> {
+        });
+    }
+
+    @Override
+    public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<Verdicts> verdicts) {
+        FeedStatus now = feedStatus;
+        if (!(command instanceof StampedCommand write)) {
+            return failed(RequestFailure.CONFLICT, "this node is a follower: send the request to a member");
+        } else if (now == null) {
+            return failed(RequestFailure.NO_LEADER, "this follower has not reached a member yet");
+        }
+        Command named = write.named(unaffiliated.nodeId().value() + NAME_END + write.by());
+        Question question = new Question.Write(now.cluster(), Bytes.wrap(CommandCodec.encode(named)));
+        return ports.times().write(span -> questions.ask(question, timeoutMillis, Reply.Written.class).thenApply(written -> {
+            verdicts.accept(written.verdicts());
+            return OutcomeCodec.decode(written.outcome().toArray());
+        }));
+    }
+
+    @Override
+    public CompletionStage<PublishedState> readLinearizable(long timeoutMillis) {
+        return read(null, timeoutMillis, verdicts -> {
+        });
+    }
+
+    @Override
+    public CompletionStage<PublishedState> readForDryRun(StampedCommand write, long timeoutMillis,
+            Consumer<Verdicts> verdicts) {
+        // Members accept only writes that can be repeated.
+        StampedCommand sent = write.idempotencyKey() == null ? new InSession(0, 0, 0, write) : write;
+        return read(Bytes.wrap(CommandCodec.encode(sent)), timeoutMillis, verdicts);
+    }
+
+    private CompletionStage<PublishedState> read(@Nullable Bytes dryRun, long timeoutMillis, Consumer<Verdicts> verdicts) {
+        return ports.times()
+                .read(() -> questions.ask(new Question.Read(dryRun), timeoutMillis, Reply.ReadAt.class).thenApply(read -> {
+                    verdicts.accept(read.verdicts());
+                    return state();
+                }));
+    }
+
+    @Override
+    public CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis) {
+        return CompletableFuture.completedFuture(loop.nowMillis() + timeoutMillis)
+                .thenComposeAsync(deadlineMillis -> waits.untilRevision(revision, deadlineMillis), loop::execute)
+                .thenApply(reason -> {
+                    if (reason != null) {
+                        throw new RequestFailedException(RequestFailure.NO_LEADER,
+                                "this follower did not receive revision " + revision + ": " + reason);
+                    }
+                    return state();
+                });
+    }
+
+    @Override
+    public @Nullable Cluster cluster() {
+        return null;
+    }
+
+    private static <T> CompletionStage<T> failed(RequestFailure kind, String reason) {
+        return CompletableFuture.failedFuture(new RequestFailedException(kind, reason));
+    }
+
+    @Override
+    public PublishedState state() {
+        FeedStatus now = feedStatus;
+        return now == null ? EMPTY : now.state();
+    }
+
+    @Override
+    public long logMillis() {
+        return Math.max(loop.wallClockMillis(), state().timeMillis());
+    }
+
+    @Override
+    public boolean knowsLogTime() {
+        return false;
+    }
+
+    @Override
+    public long wallClockMillis() {
+        return loop.wallClockMillis();
+    }
+
+    @Override
+    public int stops() {
+        return 0;
+    }
+
+    @Override
+    public long nowMillis() {
+        return loop.nowMillis();
+    }
+
+    @Override
+    public NodeStatus status() {
+        FeedStatus now = feedStatus;
+        PublishedState state = state();
+        ClusterId cluster = now == null ? null : now.cluster();
+        Identity identity = new Identity(unaffiliated.nodeId(), unaffiliated.storageId(), cluster);
+        long applied = state.lastApplied();
+        return new NodeStatus(identity, Role.OBSERVER, 0, null, applied, applied, applied, 0, state.revision(), 0,
+                Membership.BLANK, 0, Membership.BLANK, 0, false, Collections.emptySortedMap(), Collections.emptySortedMap(),
+                Collections.emptySortedSet(), Collections.emptySortedMap(), Collections.emptySortedMap(), now != null,
+                now != null && isCurrent(now), stopping, null,
+                now != null ? null : "a node that it can follow" + sources.problem());
+    }
+
+    @Override
+    public int writesInProgress() {
+        return questions.writesInProgress();
+    }
+
+    @Override
+    public int readsInProgress() {
+        return questions.readsInProgress();
+    }
+
+    @Override
+    public void addListener(NodeListener listener) {
+        notifier.add(listener);
+    }
+
+    @Override
+    public CompletionStage<Void> stop(long timeoutMillis) {
+        loop.execute(() -> {
+            if (stopping) {
+                return;
+            }
+            stopping = true;
+            wake.cancel();
+            server.stop();
+            questions.stop(STOPPED);
+            waits.endAll(STOPPED);
+            FeedStatus last = feedStatus;
+            if (last != null && following != null) {
+                ports.keeper().stop(last);
+            }
+            deadlines.cancel();
+            firstState.completeExceptionally(new IllegalStateException(STOPPED));
+            caughtUp.completeExceptionally(new IllegalStateException(STOPPED));
+            ports.lanes().close().run();
+            ports.transport().close().whenComplete((done, failure) -> stopped.complete(null));
+        });
+        return stopped;
+    }
+}

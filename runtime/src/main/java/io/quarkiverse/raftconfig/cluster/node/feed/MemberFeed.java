@@ -1,0 +1,177 @@
+package io.quarkiverse.raftconfig.cluster.node.feed;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
+import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
+import io.quarkiverse.raftconfig.cluster.follow.Place;
+import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.Serving;
+import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.follow.Verdicts;
+import io.quarkiverse.raftconfig.cluster.node.RaftNode;
+import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
+import io.quarkiverse.raftconfig.cluster.node.trial.Followers;
+import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
+import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Role;
+
+/**
+ * Serves the followers of a member: shows them its state, and passes their requests to the cluster. It has a loop of its own,
+ * so that followers delay no message of the algorithm.
+ */
+public final class MemberFeed {
+    /** A leader serves only so many if other members are connected: it has more to do than they have. */
+    private static final int OF_LEADER_MAX = 10;
+
+    private final RaftNode node;
+    private final Loop loop;
+    private final FeedTransport transport;
+    private final FollowersWrites writes;
+    private final int followersMax;
+    private final Serving serving;
+    private final FeedServer server;
+    private final Alarm tick;
+    private final AtomicBoolean isPublishQueued = new AtomicBoolean();
+    private int limit;
+    private long confirmedAtMillis;
+    private volatile boolean closed;
+
+    /**
+     * @param node the member
+     * @param loop which nothing else uses
+     * @param followersMax how many followers are served directly
+     */
+    public MemberFeed(RaftNode node, Loop loop, FeedTransport transport, FollowersWrites writes, int followersMax) {
+        this.node = node;
+        this.loop = loop;
+        this.transport = transport;
+        this.writes = writes;
+        this.followersMax = followersMax;
+        this.limit = followersMax;
+        this.serving = new Serving(followersMax);
+        this.server = new FeedServer(loop, serving, this::asked);
+        this.tick = new Alarm(loop, this::publish);
+    }
+
+    /**
+     * Opens the port. Called once, from any thread.
+     *
+     * @return the port; fails with an exception whose message is for the operator
+     */
+    public CompletionStage<Integer> open() {
+        node.addListener(new NodeListener() {
+            @Override
+            public void stateChanged(PublishedState before, PublishedState after) {
+                // One round over all followers covers all changes so far.
+                if (!closed && !isPublishQueued.getAndSet(true)) {
+                    loop.execute(() -> {
+                        isPublishQueued.set(false);
+                        publish();
+                    });
+                }
+            }
+        });
+        return CompletableFuture.runAsync(this::publish, loop::execute)
+                .thenCompose(published -> transport.open(server::accept));
+    }
+
+    public Followers followers() {
+        return server;
+    }
+
+    private void publish() {
+        long now = loop.nowMillis();
+        NodeStatus status = node.status();
+        ClusterId cluster = status.identity().clusterId();
+        if (status.caughtUp() && status.leader() != null && status.degraded() == null) {
+            confirmedAtMillis = now;
+        }
+        if (cluster != null && status.hasState()) {
+            PublishedState state = node.state();
+            serving.publish(new FeedStatus(cluster, state, confirmedAtMillis, List.of(), formerClusters(state, cluster)));
+        }
+        boolean hasOthers = status.role() == Role.LEADER && status.reachableVoters() > 1;
+        int limitNow = hasOthers ? Math.min(OF_LEADER_MAX, followersMax) : followersMax;
+        if (limitNow != limit) {
+            limit = limitNow;
+            serving.limit(now, limit, List.of());
+        }
+        server.serveAll();
+        tick.setTo(now + Timing.ALIVE_MILLIS);
+    }
+
+    /** Without the own one: a backup may have been restored into the cluster that it comes from. */
+    private static List<ClusterId> formerClusters(PublishedState state, ClusterId own) {
+        return state.formerClusters().ids().stream().map(ClusterId::parse).filter(it -> !it.equals(own)).toList();
+    }
+
+    private void asked(FeedLink link, FollowInput.Ask ask) {
+        var unused = CompletableFuture.completedFuture(ask.question()).thenCompose(it -> reply(link, it, ask.timeoutMillis()))
+                .exceptionally(Replies::of).thenAcceptAsync(reply -> {
+                    server.answer(ask.ticket(), reply);
+                }, loop::execute);
+    }
+
+    private CompletionStage<Reply> reply(FeedLink link, Question question, long timeoutMillis) {
+        if (question instanceof Question.Write write) {
+            return write(link, write, timeoutMillis);
+        } else if (question instanceof Question.Read read) {
+            return read(link, read, timeoutMillis);
+        } else if (question instanceof Question.Await await) {
+            return node.awaitOnFollowers(await.revision(), Question.Await.shorter(timeoutMillis)).thenApply(awaited -> awaited);
+        }
+        throw new AssertionError("unhandled question: " + question);
+    }
+
+    private CompletionStage<Reply> write(FeedLink link, Question.Write write, long timeoutMillis) {
+        if (!write.cluster().equals(node.status().identity().clusterId())) {
+            return CompletableFuture.completedFuture(new Reply.Failed(Reply.QuestionFailure.OUTCOME_UNKNOWN,
+                    "the cluster was recovered or restored since this write began"));
+        }
+        FollowersWrites.Purpose purpose = write.isCopy() ? FollowersWrites.Purpose.COPY : FollowersWrites.Purpose.WRITE;
+        long deadlineMillis = loop.nowMillis() + timeoutMillis;
+        return writes.accepted(link.name(), write.command().toArray(), purpose, timeoutMillis)
+                .thenCompose(accepted -> node.propose(accepted.command(), Math.max(1, deadlineMillis - loop.nowMillis()))
+                        .thenApply(outcome -> new Reply.Written(place(), Bytes.wrap(OutcomeCodec.encode(outcome)),
+                                accepted.verdicts())));
+    }
+
+    private CompletionStage<Reply> read(FeedLink link, Question.Read read, long timeoutMillis) {
+        CompletionStage<Verdicts> checked = read.command() == null ? CompletableFuture.completedFuture(Verdicts.NOT_ASKED)
+                : writes.accepted(link.name(), read.command().toArray(), FollowersWrites.Purpose.DRY_RUN, timeoutMillis)
+                        .thenApply(FollowersWrites.Accepted::verdicts);
+        return checked.thenCompose(verdicts -> node.readLinearizable(timeoutMillis)
+                .thenApply(state -> new Reply.ReadAt(place(), verdicts)));
+    }
+
+    /** Where the state of this member is now: it shows what was written or read through it. */
+    private Place place() {
+        ClusterId cluster = node.status().identity().clusterId();
+        if (cluster == null) {
+            throw new IllegalStateException("a node without a cluster has answered");
+        }
+        return new Place(cluster, node.state().revision());
+    }
+
+    /** Closes the port and all links. From any thread; completes on the loop. */
+    public CompletionStage<Void> close() {
+        closed = true;
+        return CompletableFuture.supplyAsync(() -> {
+            tick.cancel();
+            server.stop();
+            return transport.close();
+        }, loop::execute).thenCompose(closing -> closing);
+    }
+}

@@ -1,0 +1,142 @@
+package io.quarkiverse.raftconfig.cluster.node.feed;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.follow.FollowEffects;
+import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
+import io.quarkiverse.raftconfig.cluster.follow.Following;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Packets;
+import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
+import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.raft.codec.MalformedException;
+
+/** Carries out what {@link Following} decides about its sources. Lives on the loop. */
+final class Sources {
+    private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".node.feed.Sources");
+
+    private final Loop loop;
+    private final FeedTransport transport;
+    private final Consumer<FollowInput> inputs;
+    private final BiConsumer<FeedLink, Frame> questions;
+    private final Set<Long> dialling = new HashSet<>();
+    private final Map<Long, FeedLink> links = new HashMap<>();
+    private volatile @Nullable String problem;
+    /** Why the credentials were rejected; null if they were not since the last connection. */
+    private volatile @Nullable String rejection;
+
+    /** @param questions gets what sources ask or let this node try, and the link of the one that does */
+    Sources(Loop loop, FeedTransport transport, Consumer<FollowInput> inputs, BiConsumer<FeedLink, Frame> questions) {
+        this.questions = questions;
+        this.loop = loop;
+        this.transport = transport;
+        this.inputs = inputs;
+    }
+
+    /** Why no source was reached, for people, in parentheses; empty if that is not known. From any thread. */
+    String problem() {
+        String why = isRejected() ? rejection : problem;
+        return why == null ? "" : " (" + why + ")";
+    }
+
+    /** From any thread. */
+    boolean isRejected() {
+        return rejection != null;
+    }
+
+    void carryOut(FollowEffects effects) {
+        for (FollowEffects.Close close : effects.close()) {
+            LOG.debugf("Leaves source %d: %s", close.link(), close.reason());
+            dialling.remove(close.link());
+            FeedLink link = links.remove(close.link());
+            if (link != null) {
+                link.close();
+            }
+        }
+        effects.dial().forEach(this::dial);
+        for (FollowEffects.Send send : effects.send()) {
+            FeedLink link = links.get(send.link());
+            if (link != null) {
+                Packets.of(send.frame()).forEach(link::send);
+            }
+        }
+    }
+
+    private void dial(FollowEffects.Dial dial) {
+        dialling.add(dial.link());
+        CompletionStage<FeedLink> dialled;
+        try {
+            dialled = transport.dial(dial.address());
+        } catch (IllegalArgumentException e) {
+            // Another node has referred this one to it.
+            dialled = CompletableFuture.failedFuture(e);
+        }
+        // In a later turn, because the present step is not over.
+        dialled.whenComplete((link, failure) -> loop.execute(() -> dialled(dial.link(), link, failure)));
+    }
+
+    private void dialled(long number, @Nullable FeedLink link, @Nullable Throwable failure) {
+        boolean isWanted = dialling.remove(number);
+        if (link == null) {
+            problem = failure instanceof FeedTransport.UnreachableException ? failure.getMessage() : null;
+            if (failure instanceof FeedTransport.UnreachableException unreachable && unreachable.isRejection()) {
+                rejection = unreachable.getMessage();
+            }
+            LOG.debugf(failure, "Did not reach source %d", number);
+            inputs.accept(new FollowInput.Closed(number));
+        } else if (!isWanted) {
+            link.close();
+        } else {
+            problem = null;
+            rejection = null;
+            links.put(number, link);
+            link.listen(listener(number, link));
+            inputs.accept(new FollowInput.Connected(number));
+        }
+    }
+
+    private FeedLink.Listener listener(long number, FeedLink link) {
+        Packets packets = new Packets();
+        return new FeedLink.Listener() {
+            @Override
+            public void received(byte[] packet) {
+                try {
+                    Frame frame = packets.received(packet);
+                    if (frame instanceof Frame.Ask || frame instanceof Frame.Try) {
+                        questions.accept(link, frame);
+                    } else if (frame != null) {
+                        inputs.accept(new FollowInput.Received(number, frame));
+                    }
+                } catch (MalformedException e) {
+                    LOG.debugf("Source %d has sent what can't be read: %s", number, e.getMessage());
+                    link.close();
+                    ended("it has sent what this version can't read");
+                }
+            }
+
+            /** A follower sends little. */
+            @Override
+            public void hasRoom() {
+            }
+
+            @Override
+            public void ended(String reason) {
+                problem = reason;
+                links.remove(number);
+                inputs.accept(new FollowInput.Closed(number));
+            }
+        };
+    }
+}

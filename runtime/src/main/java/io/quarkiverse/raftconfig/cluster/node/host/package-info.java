@@ -1,0 +1,9 @@
+/**
+ * Hosts the core: start reading at {@link io.quarkiverse.raftconfig.cluster.node.host.CoreHost#feed}. Everything here lives on
+ * the
+ * loop, unless it says otherwise.
+ */
+@NullMarked
+package io.quarkiverse.raftconfig.cluster.node.host;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,71 @@
+package io.quarkiverse.raftconfig.cluster.node.membership;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.raft.Membership;
+
+/**
+ * Everything that a node does about the members of a cluster that exists: {@link PeerAddresses} keeps it connected to them,
+ * {@link Joining} asks them to add this node, {@link MembershipRequests} adds and removes members on the leader, and
+ * {@link AutomaticChanges} does so without a request. Lives on the loop.
+ */
+public final class NodeMembership extends NodePart {
+    private final PeerAddresses addresses;
+    private final MembershipRequests requests;
+    private final LastSeen lastSeen;
+    private final AutomaticChanges automatic;
+    private final Joining joining;
+
+    /** @param onChange runs when this node waits for something else */
+    public NodeMembership(HostParts parts, Runnable onChange) {
+        super(parts);
+        this.addresses = new PeerAddresses(parts);
+        this.lastSeen = new LastSeen(parts);
+        this.requests = new MembershipRequests(parts, addresses, lastSeen);
+        this.automatic = new AutomaticChanges(parts, requests, lastSeen);
+        this.joining = new Joining(parts, onChange);
+    }
+
+    /** To be called once, before the transport is started. */
+    public void begin() {
+        Membership stored = host.core().membership();
+        addresses.warnOfStrangers(stored);
+        addresses.connectTo(stored);
+        joining.begin();
+    }
+
+    /** To be called with every step. */
+    public void stepped() {
+        Membership latest = host.core().membership();
+        addresses.connectTo(latest);
+        joining.update();
+        lastSeen.noteConnectedNowAndThen(latest);
+        requests.proceed();
+        automatic.changeIfDue();
+    }
+
+    public void peersChanged() {
+        lastSeen.noteConnected(host.core().membership());
+        requests.proceed();
+        joining.ask();
+    }
+
+    /** This node does not take part any more: it neither asks to become a member, nor changes the members. */
+    public void halt() {
+        joining.end();
+        requests.end();
+        addresses.end();
+    }
+
+    /** What a node waits for that asks to become a member; null for any other. */
+    public @Nullable String waitingFor() {
+        return joining.waitingFor();
+    }
+
+    /** On the leader. */
+    public MembershipRequests requests() {
+        return requests;
+    }
+}

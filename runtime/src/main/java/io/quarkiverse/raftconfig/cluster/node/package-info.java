@@ -1,0 +1,18 @@
+/**
+ * The host of the algorithm: {@link io.quarkiverse.raftconfig.cluster.node.RaftNode} runs the core on one thread and carries
+ * out its
+ * effects through the {@code ports}. Nothing here knows MapDB, Vert.x or Quarkus, so the same node runs in a process and in a
+ * simulation.
+ * <ul>
+ * <li>{@code host} feeds the core, writes to the disk, and applies what is committed;
+ * <li>{@code request} brings requests to the leader, and answers them there;
+ * <li>{@code membership} founds a cluster, connects to its members, and adds and removes them;
+ * <li>{@code snapshot} takes, sends and receives snapshots, and compares the states of the members;
+ * <li>{@code trial} asks the applications on all nodes about new values, and carries out trials.
+ * </ul>
+ * {@code NodeLifecycle} puts them together.
+ */
+@NullMarked
+package io.quarkiverse.raftconfig.cluster.node;
+
+import org.jspecify.annotations.NullMarked;

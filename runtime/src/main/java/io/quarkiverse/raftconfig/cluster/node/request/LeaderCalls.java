@@ -1,0 +1,233 @@
+package io.quarkiverse.raftconfig.cluster.node.request;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
+import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.OrderedTasks;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.raft.NodeId;
+
+/**
+ * Sends the requests of this node's callers to the leader, which may be this node: writes ({@link WriteToLeader}), reads and
+ * changes of the members. If the leader changes, it sends a request again, but only if that can't apply it twice.
+ *
+ * <pre>
+ *            ┌──── certainly not done, or harmless to repeat ────┐
+ *            v                                                   │
+ *         WAITING ─────── a leader is known ───────→ ASKED ──────┤
+ *            │                                                   ├─ rejected → fails with the reason
+ *            └─ timeout → NO_LEADER, or OUTCOME_UNKNOWN          └─ done     → completes
+ *                         if an earlier attempt may have succeeded
+ * </pre>
+ *
+ * A leader that is asked answers by the deadline of the caller. Lives on the loop.
+ */
+final class LeaderCalls extends NodePart {
+    private final int retryMillis;
+    private final Set<Call<?>> open = new LinkedHashSet<>();
+    private final Set<Call<?>> waiting = new LinkedHashSet<>();
+    private final Alarm retry;
+
+    /** What a leader is asked for. */
+    interface Question<T> {
+        /**
+         * Asks once.
+         *
+         * @param leader null for this node
+         * @param timeoutMillis after which the stage is done at the latest
+         * @return fails with {@link RequestFailedException}, or as {@link PeerTransport#request}
+         */
+        CompletionStage<T> ask(@Nullable NodeId leader, long timeoutMillis);
+
+        /** Whether asking twice has the same effect as asking once. */
+        default boolean isRepeatable() {
+            return false;
+        }
+
+        /** Whether {@code result} is the outcome even if an earlier attempt may have succeeded. */
+        default boolean isConclusive(T result) {
+            return true;
+        }
+    }
+
+    LeaderCalls(HostParts parts) {
+        super(parts);
+        this.retryMillis = parts.settings().raft().heartbeatIntervalMillis();
+        this.retry = new Alarm(loop, this::tryAgain);
+    }
+
+    /**
+     * @param deadlineMillis on the clock of {@link Loop#nowMillis}
+     * @return fails with {@link RequestFailedException}: of kind {@code OUTCOME_UNKNOWN} if it may have been done, or may
+     *         yet be; of any other if it was certainly not done
+     */
+    <T> CompletableFuture<T> ask(Question<T> question, long deadlineMillis) {
+        Call<T> call = new Call<>(question, deadlineMillis);
+        open.add(call);
+        call.send();
+        return call.answer;
+    }
+
+    /** The result in {@code response}, unless it is a failure. */
+    static <R extends PeerResponse> R resultOf(PeerResponse response, Class<R> type) {
+        if (response instanceof PeerResponse.Failed failed) {
+            throw new RequestFailedException(failed.kind(), failed.reason());
+        }
+        if (!type.isInstance(response)) {
+            throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, "the answer is of another kind");
+        }
+        return type.cast(response);
+    }
+
+    int open() {
+        return open.size();
+    }
+
+    /** To be called when there may be a way to the leader again, or another leader. */
+    void tryAgain() {
+        retry.cancel();
+        open.forEach(Call::leaveFormerLeader);
+        List.copyOf(waiting).forEach(Call::send);
+        appender.flush();
+    }
+
+    void failAll(String reason) {
+        retry.cancel();
+        List.copyOf(open).forEach(call -> call.end(reason));
+    }
+
+    /** Fails those that no leader has got; the others still get their answers. */
+    void failWaiting(String reason) {
+        retry.cancel();
+        List.copyOf(waiting).forEach(call -> call.end(reason));
+    }
+
+    private final class Call<T> {
+        private final Question<T> question;
+        private final long deadlineMillis;
+        private final CompletableFuture<T> answer = new CompletableFuture<>();
+        private final OrderedTasks.Slot deadline;
+        /** The leader that was asked, if it is another node and has not answered yet. */
+        private @Nullable NodeId asked;
+        private int attempts;
+        /** Whether an earlier attempt may have succeeded, or may yet. */
+        private boolean inDoubt;
+        private String lastReason = "no leader is known";
+
+        Call(Question<T> question, long deadlineMillis) {
+            this.question = question;
+            this.deadlineMillis = deadlineMillis;
+            this.deadline = deadlines.add(deadlineMillis, this::timeIsOver);
+        }
+
+        void send() {
+            NodeId leader = host.otherLeader();
+            // Read once: the timeout that is sent must be the one that was checked.
+            long leftMillis = deadlineMillis - loop.nowMillis();
+            if (host.isLeader() || (leader != null && leftMillis > 0)) {
+                waiting.remove(this);
+                asked = leader;
+                int attempt = ++attempts;
+                availability.whenDone(question.ask(leader, leftMillis),
+                        (result, failure) -> answered(result, failure, attempt == attempts));
+            } else {
+                waitForLeader();
+            }
+        }
+
+        /** A leader that is cut off does not answer, while another one leads by now. */
+        private void leaveFormerLeader() {
+            NodeId leader = host.otherLeader();
+            boolean isAnother = host.isLeader() || (leader != null && !leader.equals(asked));
+            if (asked != null && isAnother && question.isRepeatable()) {
+                asked = null;
+                attempts++;
+                inDoubt = true;
+                waiting.add(this);
+            }
+        }
+
+        /** @param awaited whether this is the answer to the last attempt; of others only a result counts */
+        private void answered(@Nullable T result, @Nullable Throwable failure, boolean awaited) {
+            if (!open.contains(this) || (result == null && !awaited)) {
+                return;
+            }
+            asked = null;
+            Throwable cause = RequestFailedException.cause(failure);
+            if (result != null && inDoubt && !question.isConclusive(result)) {
+                fail(RequestFailure.OUTCOME_UNKNOWN, "what became of the request is forgotten by now");
+            } else if (result != null) {
+                close();
+                answer.complete(result);
+            } else if (cause instanceof PeerTransport.NotConnectedException) {
+                tryLater("the leader is not connected");
+            } else if (cause instanceof RequestFailedException rejected) {
+                rejected(rejected.kind(), String.valueOf(rejected.getMessage()));
+            } else {
+                rejected(RequestFailure.OUTCOME_UNKNOWN, RequestFailedException.describe(failure));
+            }
+        }
+
+        /** The last attempt was rejected; an earlier one may still have succeeded. */
+        private void rejected(RequestFailure kind, String reason) {
+            inDoubt |= kind == RequestFailure.OUTCOME_UNKNOWN;
+            if (kind == RequestFailure.NO_LEADER || (inDoubt && question.isRepeatable())) {
+                tryLater(reason);
+            } else {
+                fail(kind, reason);
+            }
+        }
+
+        private void tryLater(String reason) {
+            lastReason = reason;
+            retry.setToEarlierOf(loop.nowMillis() + retryMillis);
+            waitForLeader();
+        }
+
+        /** A node that was removed is not informed of later leaders. */
+        private void waitForLeader() {
+            waiting.add(this);
+            if (host.isRemoved()) {
+                end(CoreHost.REMOVED);
+            } else if (loop.nowMillis() >= deadlineMillis) {
+                timeIsOver();
+            }
+        }
+
+        /** If a leader was asked, its answer arrives at this time too, and is more precise. */
+        private void timeIsOver() {
+            if (waiting.contains(this)) {
+                end("no leader has answered in time: " + lastReason);
+            }
+        }
+
+        void end(String reason) {
+            boolean certainlyNotDone = waiting.contains(this) && !inDoubt;
+            fail(certainlyNotDone ? RequestFailure.NO_LEADER : RequestFailure.OUTCOME_UNKNOWN, reason);
+        }
+
+        private void fail(RequestFailure kind, String reason) {
+            close();
+            answer.completeExceptionally(new RequestFailedException(kind, reason));
+        }
+
+        private void close() {
+            open.remove(this);
+            waiting.remove(this);
+            deadlines.remove(deadline);
+        }
+    }
+}

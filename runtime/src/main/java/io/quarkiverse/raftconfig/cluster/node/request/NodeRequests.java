@@ -1,0 +1,209 @@
+package io.quarkiverse.raftconfig.cluster.node.request;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.cluster.ports.WriteTracer;
+import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+
+/**
+ * All requests of this node's callers and of its peers. What only a leader can do goes through {@link LeaderCalls} to the
+ * {@link LeaderService} of this node or of another; then the caller waits until this node shows the result too, or until the
+ * deadline. Lives on the loop.
+ */
+public final class NodeRequests extends NodePart {
+    private final Supplier<NodeStatus> status;
+    private final LeaderService service;
+    private final LeaderCalls calls;
+    private final Reads reads;
+    private final MemberQuestions members;
+
+    /** @param status of this node, as any thread sees it */
+    public NodeRequests(HostParts parts, NodeMembership membership, Supplier<NodeStatus> status) {
+        super(parts);
+        this.status = status;
+        this.service = new LeaderService(parts, membership);
+        this.calls = new LeaderCalls(parts);
+        this.reads = new Reads(parts, calls, new ReadIndex());
+        this.members = new MemberQuestions(parts);
+    }
+
+    /** @param span the caller ends it */
+    public CompletionStage<Outcome> write(Command command, WriteTracer.Span span, long deadlineMillis) {
+        availability.mustServe();
+        mustBeMember();
+        return calls.ask(new WriteToLeader(parts, command, span), deadlineMillis)
+                .thenCompose(result -> waits.untilIndex(host.isRemoved() ? 0 : result.index(), deadlineMillis)
+                        .thenApply(reason -> result.outcome()));
+    }
+
+    /** Completes with a state that has every write that was acknowledged, by any node, before this call. */
+    public CompletionStage<PublishedState> read(long deadlineMillis) {
+        availability.mustServe();
+        mustBeMember();
+        return confirm(deadlineMillis);
+    }
+
+    /** As {@link #read}, also while this node rejects the reads of its callers. */
+    public CompletionStage<PublishedState> confirm(long deadlineMillis) {
+        return reads.begin(deadlineMillis).thenApply(confirmed -> applier.published());
+    }
+
+    public CompletionStage<PublishedState> awaitRevision(long revision, long deadlineMillis) {
+        availability.mustServe();
+        if (applier.published().revision() < revision) {
+            mustBeMember();
+        }
+        return waits.untilRevision(revision, deadlineMillis).thenApply(reason -> {
+            if (reason != null) {
+                throw new RequestFailedException(RequestFailure.NO_LEADER,
+                        "this node did not reach the revision: " + reason);
+            }
+            return applier.published();
+        });
+    }
+
+    /** What each member answers for itself. */
+    public MemberQuestions members() {
+        return members;
+    }
+
+    /** Completes when the status of this node shows the change too. */
+    public <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request, long deadlineMillis) {
+        availability.mustTakePart();
+        return calls
+                .ask((leader, leftMillis) -> ask(leader, request.within(leftMillis), leftMillis, request.responseType()),
+                        deadlineMillis)
+                .thenCompose(response -> waits
+                        .until(() -> host.isRemoved() || request.isShownBy(status.get(), response), deadlineMillis)
+                        .thenApply(reason -> response));
+    }
+
+    /** For a peer. What is to be appended waits for {@link #flush}. */
+    public CompletionStage<PeerResponse> answer(ReplicaId from, PeerRequest request) {
+        if (request instanceof PeerRequest.AwaitRevision question) {
+            return members.answer(question);
+        } else if (request instanceof PeerRequest.ToApplication question) {
+            return members.answer(question);
+        } else if (request instanceof PeerRequest.OfFollowers question) {
+            return members.answer(from.node(), question);
+        } else if (request instanceof PeerRequest.Join join && !host.isLeader()) {
+            return passOn(join);
+        }
+        return service.answerPeer(from.node(), request);
+    }
+
+    /** Brings the request of a node that is not a member yet to the leader. */
+    private CompletionStage<PeerResponse> passOn(PeerRequest.Join join) {
+        return calls.ask((leader, leftMillis) -> ask(leader, new PeerRequest.Join(leftMillis, join.replica(), join.address()),
+                leftMillis, PeerResponse.Done.class), loop.nowMillis() + join.timeoutMillis())
+                .<PeerResponse> thenApply(done -> done).exceptionally(PeerResponse.Failed::of);
+    }
+
+    /** To be called after the requests of one turn of the loop: what they need is asked for together. */
+    public void flush() {
+        appender.flush();
+        reads.ask();
+    }
+
+    /** There may be a way to the leader again. */
+    public void tryAgain() {
+        calls.tryAgain();
+        reads.ask();
+    }
+
+    /** To be called when another node leads, or none, or the same in another term. */
+    public void leaderChanged() {
+        service.leaderChanged();
+        tryAgain();
+    }
+
+    /** The cluster has removed this node: it does not receive what is decided from now on. */
+    public void removed() {
+        endWaits(CoreHost.REMOVED);
+    }
+
+    /**
+     * Ends reads, and what waits for a leader or for the state of this node. Other requests that a leader has still get their
+     * answers.
+     */
+    public void endWaits(String reason) {
+        waits.endAll(reason);
+        reads.failAll(reason);
+        calls.failWaiting(reason);
+    }
+
+    public void failAll(String reason) {
+        waits.endAll(reason);
+        reads.failAll(reason);
+        calls.failAll(reason);
+        service.failAll(reason);
+        appender.failAll(reason);
+    }
+
+    /** How many requests of this node's own callers are not answered yet. */
+    public int openCalls() {
+        return calls.open() + reads.open() + waits.open();
+    }
+
+    /** How many reads nothing but a timeout will answer; there should be none. */
+    public int forgottenReads() {
+        return reads.forgotten();
+    }
+
+    /** How many requests this node works on as the leader. */
+    public int openAsLeader() {
+        return service.open() + appender.open();
+    }
+
+    /** A removed node receives no new entries: it rejects at once, so that the client soon asks another node. */
+    private void mustBeMember() {
+        if (host.isRemoved()) {
+            throw new RequestFailedException(RequestFailure.NO_LEADER, CoreHost.REMOVED);
+        }
+    }
+
+    /** @param leader null for this node */
+    private <R extends PeerResponse> CompletionStage<R> ask(@Nullable NodeId leader, PeerRequest request, long timeoutMillis,
+            Class<R> type) {
+        if (leader != null && transport.featureLevel(leader) < request.featureLevel()) {
+            return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.CONFLICT,
+                    "node " + leader + " leads, and its version is too old for this request: update it"));
+        }
+        return (leader == null ? service.answer(request) : transport.request(leader, request, timeoutMillis))
+                .thenApply(response -> LeaderCalls.resultOf(response, type));
+    }
+
+    private final class ReadIndex implements LeaderCalls.Question<Long> {
+        /** If an answer is lost, all later reads wait too, so the leader is soon asked again. */
+        private final long answerMillisMax = 2L * parts.settings().raft().electionTimeoutMillis();
+
+        @Override
+        public CompletionStage<Long> ask(@Nullable NodeId leader, long timeoutMillis) {
+            long answerMillis = Math.min(timeoutMillis, answerMillisMax);
+            return NodeRequests.this.ask(leader, new PeerRequest.ReadIndex(answerMillis), answerMillis,
+                    PeerResponse.ReadIndex.class).thenApply(PeerResponse.ReadIndex::index);
+        }
+
+        @Override
+        public boolean isRepeatable() {
+            return true;
+        }
+    }
+}

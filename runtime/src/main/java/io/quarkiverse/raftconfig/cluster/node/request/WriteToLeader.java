@@ -1,0 +1,64 @@
+package io.quarkiverse.raftconfig.cluster.node.request;
+
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.host.Appender;
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.cluster.ports.TraceContext;
+import io.quarkiverse.raftconfig.cluster.ports.WriteTracer;
+import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.InSession;
+import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.raft.NodeId;
+
+/**
+ * Forwards a write to the leader, or appends it if this node leads. A write in a session ({@link InSession}) is applied only
+ * once, however often it arrives. So it is repeated even if the outcome of an earlier attempt is unknown.
+ */
+record WriteToLeader(HostParts parts, Command command,
+        WriteTracer.Span span) implements LeaderCalls.Question<Appender.AppliedCommand> {
+    @Override
+    public CompletionStage<Appender.AppliedCommand> ask(@Nullable NodeId leader, long timeoutMillis) {
+        if (leader == null) {
+            return parts.appender().propose(command, parts.loop().nowMillis() + timeoutMillis);
+        }
+        // A leader of an older version would keep the name, and not find the write again when it is repeated without the name.
+        int leaderLevel = parts.transport().featureLevel(leader);
+        boolean knowsNames = leaderLevel >= FeatureLevel.NAMED_CALLERS;
+        Command sent = !knowsNames && command instanceof StampedCommand write ? write.unnamed() : command;
+        Bytes bytes = Bytes.wrap(CommandCodec.encode(sent));
+        TraceContext trace = leaderLevel >= FeatureLevel.TRACED_WRITES ? span.context() : null;
+        return parts.transport().request(leader, new PeerRequest.Propose(timeoutMillis, bytes, trace), timeoutMillis)
+                .thenApply(response -> applied(LeaderCalls.resultOf(response, PeerResponse.ProposalApplied.class)));
+    }
+
+    private static Appender.AppliedCommand applied(PeerResponse.ProposalApplied response) {
+        try {
+            return new Appender.AppliedCommand(response.index(), OutcomeCodec.decode(response.outcome().toArray()));
+        } catch (MalformedStateException e) {
+            throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, "the leader's answer can't be read");
+        }
+    }
+
+    @Override
+    public boolean isRepeatable() {
+        return command instanceof InSession;
+    }
+
+    @Override
+    public boolean isConclusive(Appender.AppliedCommand applied) {
+        return !(applied.outcome() instanceof Outcome.Forgotten);
+    }
+}

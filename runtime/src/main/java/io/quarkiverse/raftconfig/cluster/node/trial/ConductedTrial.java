@@ -1,0 +1,152 @@
+package io.quarkiverse.raftconfig.cluster.node.trial;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
+import io.quarkiverse.raftconfig.cluster.follow.Tally;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.trial.Conductor;
+import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.raft.Bytes;
+
+/** A trial that this member conducts. Thread-safe. */
+public final class ConductedTrial {
+    private final Loop loop;
+    private final ParticipantHost participant;
+    private final ParticipantHost.Below below;
+    private final long trial;
+    private final Conductor conductor;
+    private final Values values;
+    private final Supplier<? extends Collection<Build>> builds;
+    private final CompletableFuture<Verdict> verdict = new CompletableFuture<>();
+    private boolean isOver;
+
+    /**
+     * What to try.
+     *
+     * @param about has the names of the properties, and says how long the trial takes
+     * @param revision of the state to which the changes apply
+     * @param changes an encoded {@code state.Transaction}, with secrets as they are stored
+     * @param leftOut the applications that are not asked
+     * @param acceptsUnjudged whether the values can be written though the applications have done nothing with them
+     * @param isOvertaken whether somebody has written one of the properties since
+     * @param progress gets every sign of the nodes; on the loop
+     */
+    public record Values(Frame.About about, long revision, Bytes changes, List<String> leftOut, boolean acceptsUnjudged,
+            BooleanSupplier isOvertaken, Consumer<Progress> progress) {
+    }
+
+    /** Why nothing was written. */
+    public record Failure(Instant at, String reason) {
+    }
+
+    /** How far the trial is, and what the instances say. */
+    public record Progress(Step step, Tally tally) {
+    }
+
+    /** @param builds all that read the properties, as far as this member knows */
+    public ConductedTrial(Loop loop, ParticipantHost participant, ParticipantHost.Below below, long trial,
+            Supplier<? extends Collection<Build>> builds, Values values) {
+        this.loop = loop;
+        this.participant = participant;
+        this.below = below;
+        this.trial = trial;
+        this.conductor = new Conductor(loop.nowMillis(), trial, values.revision(), values.changes(),
+                leftOut(values, builds.get()),
+                values.about(), values.acceptsUnjudged());
+        this.builds = builds;
+        this.values = values;
+        loop.execute(this::beat);
+    }
+
+    /** Also the applications that can't read the names: their problems must not stop the trial of another application. */
+    private static List<String> leftOut(Values values, Collection<Build> builds) {
+        Set<String> readers = readers(values, builds).filter(build -> !build.equals(Build.UNKNOWN)).map(Build::application)
+                .collect(Collectors.toSet());
+        Stream<String> others = builds.stream().filter(build -> !build.equals(Build.UNKNOWN)).map(Build::application)
+                .filter(application -> !readers.contains(application));
+        // Without any reader, the instances have to answer that nobody declares the names.
+        return readers.isEmpty() ? values.leftOut() : Stream.concat(values.leftOut().stream(), others).distinct().toList();
+    }
+
+    private static Stream<Build> readers(Values values, Collection<Build> builds) {
+        return builds.stream()
+                .filter(build -> values.about().names().stream().anyMatch(name -> build.mayRead(Name.of(name).profile())));
+    }
+
+    /** Whether the values can be written. Then {@link #end} must be called after the write. Never fails. */
+    public CompletionStage<Verdict> verdict() {
+        return verdict;
+    }
+
+    /** The applications of which no instance could try the values. */
+    public synchronized List<String> untried() {
+        return readers(values, builds.get()).filter(it -> !conductor.builds().contains(it))
+                .map(it -> PropertyName.printable(it.application())).distinct().toList();
+    }
+
+    /**
+     * Ends the trial. Later calls have no effect.
+     *
+     * @param written the revision that has the values; 0 if they were not written
+     */
+    public void end(long written) {
+        end(written, written > 0 ? ""
+                : "all instances were fine, but the write that followed has failed, or its outcome is unknown");
+    }
+
+    private synchronized void end(long written, String why) {
+        if (!isOver) {
+            isOver = true;
+            participant.onTry(conductor.over(written, why), below);
+        }
+    }
+
+    /** The caller no longer wants the write. Without effect if all have agreed. */
+    public synchronized void takeBack() {
+        if (!verdict.isDone()) {
+            Verdict takenBack = new Verdict(Conductor.Reason.TAKEN_BACK, List.of());
+            end(0, takenBack.why());
+            verdict.complete(takenBack);
+        }
+    }
+
+    private synchronized void beat() {
+        if (isOver) {
+            return;
+        }
+        Tally tally = participant.tally(trial);
+        Step before = conductor.step();
+        if (values.isOvertaken().getAsBoolean()) {
+            conductor.overtaken();
+        }
+        Frame.Try next = conductor.next(loop.nowMillis(), tally);
+        Verdict now = conductor.verdict();
+        if (!verdict.isDone()) {
+            values.progress().accept(new Progress(before, tally));
+        }
+        if (now == null || now.isAgreed()) {
+            participant.onTry(next, below);
+            loop.schedule(Conductor.BEAT_MILLIS, this::beat);
+        } else {
+            end(0, now.why());
+        }
+        if (now != null) {
+            verdict.complete(now);
+        }
+    }
+}

@@ -1,0 +1,16 @@
+/**
+ * Group 3 of 5: one node, with its disk, its links, its followers and its trials. Start reading at
+ * {@code node.host.CoreHost.feed}, which gives one input to the algorithm and carries out the effects.
+ * <ul>
+ * <li>{@code node} hosts the algorithms;
+ * <li>{@code ports} has the interfaces through which a node reaches its disk, its peers and its threads;
+ * <li>{@code disk} and {@code wire} implement them, with MapDB and with HTTP/2;
+ * <li>{@code follow} is the algorithm of followers, which are not members;
+ * <li>{@code trial} is the algorithm that tries values before they are written.
+ * </ul>
+ * Only {@code disk} and {@code wire} touch files and sockets, so the same node runs in a process and in a simulation.
+ */
+@NullMarked
+package io.quarkiverse.raftconfig.cluster;
+
+import org.jspecify.annotations.NullMarked;

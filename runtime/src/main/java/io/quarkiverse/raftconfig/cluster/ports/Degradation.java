@@ -1,0 +1,31 @@
+package io.quarkiverse.raftconfig.cluster.ports;
+
+/**
+ * Why a node has stopped participating, or rejects writes and linearizable reads.
+ *
+ * @param reason what is wrong, for people
+ */
+public record Degradation(Cause cause, String reason) {
+    public static final Degradation SILENT_DISK = new Degradation(Cause.SILENT_DISK, "the disk does not answer");
+    public static final Degradation OTHER_STATE = new Degradation(Cause.OTHER_STATE,
+            "the state of this node differs from that of a majority. It is replaced by a snapshot of the leader; if this happens "
+                    + "again, run the same version on all nodes");
+
+    /** What an operator can do depends on it. */
+    public enum Cause {
+        /** It may pass by itself. */
+        SILENT_DISK,
+        /** It passes when a snapshot has replaced the state. */
+        OTHER_STATE,
+        /** A later version has written what this one can't read. */
+        LATER_VERSION,
+        /** It lasts until a restart. */
+        FAILURE
+    }
+
+    /** This version can't read the committed entry at {@code index}. */
+    public static Degradation unreadable(long index) {
+        return new Degradation(Cause.LATER_VERSION, "this version can't read the committed entry " + index
+                + ", which a later one has written. Start this node with the version that the other nodes have");
+    }
+}

@@ -1,0 +1,53 @@
+package io.quarkiverse.raftconfig.cluster.ports;
+
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * Connects followers with the nodes that serve them. A node serves through its followers' port, and follows over links that it
+ * dials; it can do both.
+ * <p>
+ * All methods are called on the loop that the transport was created with, and so are all methods of its links and listeners.
+ * That loop is not the one of the algorithm.
+ */
+public interface FeedTransport {
+    /**
+     * Opens the followers' port. Called at most once.
+     *
+     * @param accepted receives each link of a follower that has proved that it may follow
+     * @return the port; if it can't be opened, fails with an exception whose message is for the operator
+     */
+    CompletionStage<Integer> open(Consumer<FeedLink> accepted);
+
+    /**
+     * Connects to a node that serves. The name is resolved each time. If it has several addresses, they are tried in random
+     * order.
+     *
+     * @param address {@code host:port}
+     * @return the link; if no address has a node that can be followed, fails with an {@link UnreachableException}
+     * @throws IllegalArgumentException if the address has another form
+     */
+    CompletionStage<FeedLink> dial(String address);
+
+    /**
+     * Closes the port, all links, and what is being dialled.
+     *
+     * @return completes when all is closed
+     */
+    CompletionStage<Void> close();
+
+    /** No node can be followed at the dialled address. The message is the reason in plain words, without an address. */
+    final class UnreachableException extends RuntimeException {
+        private final boolean isRejection;
+
+        /** @param isRejection whether a node has answered, but the credentials of the two don't match */
+        public UnreachableException(String reason, boolean isRejection) {
+            super(reason);
+            this.isRejection = isRejection;
+        }
+
+        public boolean isRejection() {
+            return isRejection;
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package io.quarkiverse.raftconfig.cluster.trial;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of one health check that an application runs on itself.
+ *
+ * @param beganAtMillis when it began: it says nothing about values that came later
+ * @param problem null if the application is well; contains no value of a property
+ * @param by what has judged
+ * @param hasSeenWork as {@link Judge#hasSeenWork}
+ */
+public record HealthSample(long beganAtMillis, @Nullable String problem, String by, boolean hasSeenWork) {
+}

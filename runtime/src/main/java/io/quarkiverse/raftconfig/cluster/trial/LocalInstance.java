@@ -1,0 +1,17 @@
+package io.quarkiverse.raftconfig.cluster.trial;
+
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+
+/**
+ * The instance on this node.
+ *
+ * @param node its name
+ * @param build of its application
+ * @param number random: decides who is among the first
+ */
+public record LocalInstance(String node, Build build, long number) {
+    /** Whether it is one of ten in this trial. */
+    boolean isOneOfTen(long trial) {
+        return Long.remainderUnsigned(((number ^ trial) * 0x9E3779B97F4A7C15L) >>> 16, 10) == 0;
+    }
+}

@@ -1,0 +1,91 @@
+package io.quarkiverse.raftconfig.cluster.trial;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
+import io.quarkiverse.raftconfig.cluster.follow.Tally;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
+
+/** A node below this one in a trial, with all nodes below it. Once it is lost, it stays lost. */
+final class LowerNode {
+    /** A node that has not answered by then is of an earlier version. It never gets the values. */
+    private static final long ANSWER_MILLIS_MAX = 2_000;
+    private static final String LOST = "has disappeared, or does not answer any more";
+
+    private final long askedAtMillis;
+    private long answeredAtMillis;
+    private Frame.@Nullable Tried last;
+    /** How many could be asked at first. */
+    private long instances;
+    /** The builds of which one instance is to be chosen there. */
+    final List<Build> one = new ArrayList<>();
+    private boolean hasValues;
+    private boolean isLost;
+
+    LowerNode(long now) {
+        askedAtMillis = now;
+    }
+
+    void answered(long now, Frame.Tried tried) {
+        if (!isLost && (last == null || tried.step().compareTo(last.step()) >= 0)) {
+            last = tried;
+            answeredAtMillis = now;
+            instances = tried.step() == Step.CALL ? tried.tally().asked() : instances;
+        }
+    }
+
+    void lost() {
+        isLost = true;
+    }
+
+    boolean isAble(Build build) {
+        return !isLost && last != null && last.tally().able().contains(build);
+    }
+
+    /** What it gets next; null if it is lost. */
+    Frame.@Nullable Try next(long now, Frame.Try request, Frame.Try withChanges, Frame.@Nullable About about) {
+        if (last != null && now - answeredAtMillis > Branch.SILENCE_MILLIS_MAX) {
+            isLost = true;
+        }
+        if (isLost) {
+            return null;
+        }
+        // Not before it has answered: it may be of an earlier version, and then its silence would mean nothing.
+        boolean needsChanges = last != null && last.step() != request.step() && isAsked(request.step())
+                && request.step() != Step.CALL;
+        hasValues |= needsChanges;
+        return new Frame.Try(request.trial(), request.step(), request.revision(), request.leftOut(), one,
+                needsChanges ? withChanges.changes() : null, last == null || needsChanges ? about : null);
+    }
+
+    private boolean isAsked(Step step) {
+        return step != Step.ONE || !one.isEmpty();
+    }
+
+    Tally tally(long now, Step step) {
+        Frame.Tried tried = last;
+        if (tried == null) {
+            return isLost ? Tally.NOBODY : now - askedAtMillis <= ANSWER_MILLIS_MAX ? Tally.open(1) : Tally.UNABLE;
+        } else if (isLost) {
+            return hasValues ? lost(tried, step) : Tally.NOBODY;
+        } else if (tried.step() == step) {
+            return tried.tally();
+        }
+        return isAsked(step) ? Tally.open(1) : Tally.NOBODY;
+    }
+
+    private Tally lost(Frame.Tried tried, Step step) {
+        if (tried.step() == step) {
+            return tried.tally().lost(LOST);
+        }
+        long asked = step == Step.ONE ? one.size() : step == Step.ALL ? instances : Math.min(1, instances);
+        return new Tally(0, 0, 0, asked, 0, 0, List.of(),
+                one.stream().map(it -> new Voice("", it.application(), Vote.LOST, LOST)).toList());
+    }
+}

@@ -1,0 +1,149 @@
+package io.quarkiverse.raftconfig.cluster.trial;
+
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
+import io.quarkiverse.raftconfig.cluster.follow.Tally;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
+import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+
+/** What one node does in trials, of which it knows one at a time. Not thread-safe. */
+public final class Participant {
+    /** More than can still be on their way. */
+    private static final int ENDED_MAX = 100;
+
+    private final LocalInstance self;
+    private final Predicate<List<String>> declares;
+    private @Nullable Branch present;
+    /** A late frame must not begin them again. */
+    private final Deque<Long> ended = new ArrayDeque<>();
+
+    /** @param declares whether the application declares one of the properties with these names */
+    public Participant(LocalInstance self, Predicate<List<String>> declares) {
+        this.self = self;
+        this.declares = declares;
+    }
+
+    /**
+     * What to do after a sign from above.
+     *
+     * @param answer for the node above
+     * @param send by connection to a node below
+     */
+    public record Reaction(Frame.Tried answer, SortedMap<Long, Frame.Try> send) {
+    }
+
+    /**
+     * Handles a sign from above, or from the {@link Conductor} on this node.
+     *
+     * @param below the connections to all nodes below, in the order in which they are to be asked. A number is never used again
+     */
+    public Reaction onTry(long now, Frame.Try request, List<Long> below) {
+        timePassed(now);
+        Branch branch = present;
+        if (request.step() == Step.OVER) {
+            if (branch != null && branch.trial() == request.trial()) {
+                present = null;
+            }
+            end(request.trial());
+            SortedMap<Long, Frame.Try> all = new TreeMap<>();
+            below.forEach(link -> all.put(link, request));
+            return new Reaction(new Frame.Tried(request.trial(), Step.OVER, Tally.NOBODY), all);
+        } else if (ended.contains(request.trial())) {
+            return only(request, Tally.UNABLE);
+        } else if (branch != null && branch.trial() != request.trial()) {
+            return only(request, busy());
+        } else if (branch == null) {
+            branch = new Branch(now, self, request, declares);
+            present = branch;
+        }
+        SortedMap<Long, Frame.Try> send = branch.received(now, request, below);
+        return new Reaction(branch.answer(now), send);
+    }
+
+    private Tally busy() {
+        return Tally.of(self.build(),
+                new Voice(self.node(), self.build().application(), Vote.OBJECTED, "tries other values at present"));
+    }
+
+    private static Reaction only(Frame.Try request, Tally tally) {
+        return new Reaction(new Frame.Tried(request.trial(), request.step(), tally), Collections.emptySortedMap());
+    }
+
+    private void end(long trial) {
+        if (!ended.contains(trial)) {
+            ended.add(trial);
+        }
+        if (ended.size() > ENDED_MAX) {
+            ended.remove();
+        }
+    }
+
+    /** Handles the answer of a node below. */
+    public void answered(long now, long link, Frame.Tried tried) {
+        Branch branch = present;
+        if (branch != null && branch.trial() == tried.trial()) {
+            branch.answered(now, link, tried);
+        }
+    }
+
+    /** The application of this node has looked at itself. */
+    public void onSample(long now, HealthSample sample) {
+        if (present != null) {
+            present.sampled(now, sample);
+        }
+    }
+
+    /** To be called twice a second during a trial: ends it if there is no sign from above any more. */
+    public void timePassed(long now) {
+        Branch branch = present;
+        if (branch != null && branch.isOver(now)) {
+            present = null;
+            end(branch.trial());
+        }
+    }
+
+    /** Whether there is a trial, so that the application has to look at itself. */
+    public boolean isInTrial() {
+        return present != null;
+    }
+
+    /** What the application of this node does in the trial. */
+    public Phase phase() {
+        return present == null ? Phase.BEFORE : present.phase();
+    }
+
+    /** Has the changes that the application of this node has to use now; null for none. */
+    public Frame.@Nullable Try tries() {
+        return present == null ? null : present.tries();
+    }
+
+    /** The number of the present trial; null if there is none. */
+    public @Nullable Long trial() {
+        return present == null ? null : present.trial();
+    }
+
+    /** What the present trial is about; null if there is none, or if a node of an earlier version conducts it. */
+    public Frame.@Nullable About about() {
+        return present == null ? null : present.about();
+    }
+
+    /** What is known now of a trial. */
+    public Tally tally(long now, long trial) {
+        Branch branch = present;
+        if (branch == null) {
+            return Tally.NOBODY;
+        }
+        return branch.trial() == trial ? branch.answer(now).tally() : busy();
+    }
+}

@@ -1,0 +1,22 @@
+/**
+ * How values are tried before they are written: the algorithm, as a function of time and input. Connections, clocks and threads
+ * belong to its host, and {@code ArchitectureTest} keeps them out.
+ *
+ * <pre>
+ *         {@link Conductor}          on the member that has the write: which step is next, and when to give up
+ *              │ Try  ↑ Tried
+ *         {@link Participant}        on each node: its application, and the nodes below it
+ *          /        \
+ *   Participant   Participant
+ * </pre>
+ *
+ * Nothing is stored before all have agreed. A node uses the new values only as long as it hears {@link Frame.Try} again and
+ * again. So a crash, a restart, a lost connection and the end of the conductor all end the trial, and nobody has to remember
+ * it.
+ */
+@NullMarked
+package io.quarkiverse.raftconfig.cluster.trial;
+
+import org.jspecify.annotations.NullMarked;
+
+import io.quarkiverse.raftconfig.cluster.follow.Frame;

@@ -1,0 +1,27 @@
+package io.quarkiverse.raftconfig.cluster.wire;
+
+/**
+ * The settings of the links between followers and the nodes that serve them.
+ *
+ * @param host the address to listen on
+ * @param port the port to listen on; 0 for a free one
+ * @param linksMax how many followers may be connected to the port at once
+ * @param strangersMax how many connections to the port may be open that have not identified themselves
+ * @param handshakeMillisMax how long a new connection may take to identify itself
+ * @param silenceMillisMax after this time, a link is closed whose other end is silent or reads nothing
+ */
+public record FeedSettings(String host, int port, int linksMax, int strangersMax, int handshakeMillisMax,
+        int silenceMillisMax) {
+
+    /** So many more may connect, to be referred to another node. */
+    private static final int REFERRED_MAX = 256;
+
+    /**
+     * With measured values for everything that is not a setting of the operator.
+     *
+     * @param followersMax how many followers this node serves
+     */
+    public static FeedSettings of(String host, int port, int followersMax) {
+        return new FeedSettings(host, port, followersMax + REFERRED_MAX, 256, 3000, 30_000);
+    }
+}

@@ -1,0 +1,31 @@
+package io.quarkiverse.raftconfig.cluster.wire;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.raft.codec.ByteReader;
+import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.raft.codec.FieldCodec;
+
+/**
+ * The answer to a {@link Hello} that is accepted.
+ *
+ * @param cluster null while the sender is blank
+ * @param process as in {@link Hello}
+ * @param featureLevel as in {@link Hello}
+ * @param keys as in {@link Hello}
+ */
+record Welcome(int version, @Nullable ClusterId cluster, ReplicaId from, long process, int featureLevel, List<Integer> keys) {
+    byte[] encode() {
+        return new ByteWriter().u8(version).optional(cluster, FieldCodec::writeClusterId)
+                .field(from, FieldCodec::writeReplicaId).i64(process).i32(featureLevel).field(keys, PeerKeys::write).toArray();
+    }
+
+    static Welcome decode(ByteReader in) {
+        return new Welcome(in.u8(), in.optional(FieldCodec::readClusterId), FieldCodec.readReplicaId(in), in.i64(),
+                Hello.readFeatureLevel(in), PeerKeys.read(in));
+    }
+}

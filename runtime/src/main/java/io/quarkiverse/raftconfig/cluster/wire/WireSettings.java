@@ -1,0 +1,45 @@
+package io.quarkiverse.raftconfig.cluster.wire;
+
+/**
+ * The settings of the connections between nodes.
+ *
+ * @param host the address to listen on
+ * @param port the port to listen on; 0 for a free one
+ * @param heartbeatIntervalMillis of the algorithm: a peer is reported as unreachable if its connection broke and it does not
+ *        accept TCP within a fifth of this time
+ * @param handshakeMillisMax how long a new connection may take to identify itself
+ * @param silenceMillisMax after this time, a silent peer counts as dead and its connection is closed
+ * @param waitingBytesMax how many bytes may wait for a slow peer, besides one message
+ * @param strangersMax how many unidentified connections may be open, and how many connected nodes may be non-members
+ */
+public record WireSettings(String host, int port, int heartbeatIntervalMillis, int handshakeMillisMax, int silenceMillisMax,
+        long waitingBytesMax, int strangersMax) {
+
+    /** Longer than a garbage collection, which is no reason to reconnect. */
+    private static final int SILENCE_MILLIS_LEAST = 500;
+    private static final int SILENCE_MILLIS_MOST = 3000;
+
+    /**
+     * With measured values for everything that is not a setting of the operator.
+     *
+     * @param electionTimeoutMillis how long a leader may be silent: a connection needs no longer limit
+     */
+    public static WireSettings of(String host, int port, int heartbeatIntervalMillis, int electionTimeoutMillis) {
+        int silenceMillisMax = Math.max(SILENCE_MILLIS_LEAST, Math.min(SILENCE_MILLIS_MOST, electionTimeoutMillis));
+        return new WireSettings(host, port, heartbeatIntervalMillis, 3000, silenceMillisMax, 8 << 20, 256);
+    }
+
+    int hintMillis() {
+        return Math.max(1, heartbeatIntervalMillis / 5);
+    }
+
+    /** The shortest time between two checks of the connections: less than between two heartbeats of an idle leader. */
+    int checkMillisMin() {
+        return Math.max(1, silenceMillisMax / 5);
+    }
+
+    /** The longest time between two checks: more than between two heartbeats. */
+    int checkMillisMax() {
+        return Math.max(1, silenceMillisMax / 3);
+    }
+}

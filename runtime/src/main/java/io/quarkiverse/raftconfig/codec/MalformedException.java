@@ -1,8 +1,0 @@
-package io.quarkiverse.raftconfig.codec;
-
-/** The bytes are not in a format of this software. The only exception that a decoder throws. */
-public class MalformedException extends RuntimeException {
-    public MalformedException(String message) {
-        super(message);
-    }
-}

@@ -1,8 +1,0 @@
-/**
- * Hosts the algorithm of followers: {@link io.quarkiverse.raftconfig.node.feed.MemberFeed} serves the followers of a member,
- * and {@link io.quarkiverse.raftconfig.node.feed.FollowerNode} is the node of an application that follows.
- */
-@NullMarked
-package io.quarkiverse.raftconfig.node.feed;
-
-import org.jspecify.annotations.NullMarked;

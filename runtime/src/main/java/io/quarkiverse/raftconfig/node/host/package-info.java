@@ -1,8 +1,0 @@
-/**
- * Hosts the core: start reading at {@link io.quarkiverse.raftconfig.node.host.CoreHost#feed}. Everything here lives on the
- * loop, unless it says otherwise.
- */
-@NullMarked
-package io.quarkiverse.raftconfig.node.host;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,353 @@
+package io.quarkiverse.raftconfig.properties.name;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which names can't be replicated (protected names), which have secret values, and which must be tried or approved
+ * before they are written. All are globs, in which {@code *} is any text. Profiles, quotes and upper case are ignored.
+ * Only {@link RestrictedNames} can have lists for one profile.
+ * <p>
+ * With a protected name, anyone who can write properties could take over the application. So writes of these names are
+ * rejected, and if an old log or snapshot has one, the application does not see it. The same holds for names to which settings
+ * of the application's security refer. They are found while the application starts.
+ * <p>
+ * There are two exceptions: administrators may write log levels, and {@link StorableSettings} are only protected on request. A
+ * rule for one name of such a setting holds for all of them.
+ * <p>
+ * What a setting needs, the names need to which it refers: otherwise {@code payments.limit=${bank.limit}} would be a way around
+ * the approval of {@code payments.limit}.
+ */
+public final class NameRules {
+    /** The default of {@code names.protected}. */
+    public static final List<String> PROTECTED = List.of("quarkus.*", "mp.*", "smallrye.*", "java.*", "javax.*",
+            "jakarta.*", "jdk.*", "sun.*", "io.netty.*", "vertx.*", "org.jboss.*", "kubernetes.*", "kafka.*");
+    /** What counts as secret without {@code names.secret}. */
+    public static final Predicate<String> SECRET = SecretNames::include;
+    /** The default of {@code names.secret} in version 0.1.0, by which its nodes encrypt values. */
+    private static final List<Glob> FORMER_SECRETS = globs(List.of("*password*", "*passwd*", "*passphrase*", "*secret*",
+            "*token*", "*credential*", "*private*", "*apikey*", "*api-key*"));
+
+    /** The settings of this extension: always protected. */
+    private static final List<Glob> OWN = globs(List.of("quarkus.raft-config.*"));
+    /** The secret settings of this extension: always secret. */
+    private static final List<Glob> OWN_SECRETS = globs(List.of("quarkus.raft-config.peer.secret",
+            "quarkus.raft-config.peer.previous-secret", "quarkus.raft-config.secrets.*"));
+    /**
+     * Names that concern the application's security: a glob with {@code !} can only permit one by one.
+     * {@code client/mp-rest/url} is the application's own, but not what a REST client trusts, loads and connects through.
+     */
+    private static final List<Glob> SECURITY = globs(Stream.concat(Stream.of("quarkus.http.auth.*", "quarkus.security.*",
+            "quarkus.oidc.*", "quarkus.tls.*", "quarkus.datasource.*", "QuarkusSecurityRolesAllowedConfigSource.*"),
+            SecuritySettings.REST_CLIENTS.stream()).toList());
+
+    /** With {@link #PROTECTED} and {@link #SECRET}. */
+    public static final NameRules DEFAULTS = new NameRules(null, SECRET);
+
+    private final List<Glob> protectedNames;
+    /** Those of {@link #protectedNames} that the operator has listed: all, or none. */
+    private final List<Glob> protectedOnRequest;
+    private final List<Glob> opened;
+    private final Predicate<String> secretNames;
+    private volatile RestrictedNames triedFirst;
+    private volatile RestrictedNames approved;
+    /** The names to which settings of logging refer. */
+    private volatile ListedNames logging = ListedNames.NONE;
+    /** The names that the beans of the application's login read, and those to which they or libraries refer. */
+    private volatile ListedNames login = ListedNames.NONE;
+    private final DeclaredNames declared;
+    /** By bare name, the setting that refers to it. */
+    private final Map<String, String> references = new ConcurrentHashMap<>();
+
+    public static Predicate<String> matching(List<String> globs) {
+        return anyOf(globs(globs));
+    }
+
+    private static Predicate<String> anyOf(List<Glob> globs) {
+        return name -> matches(globs, Name.of(name).bare());
+    }
+
+    /** Without names that must be tried or approved. */
+    public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames) {
+        this(protectedNames, secretNames, List.of(), List.of());
+    }
+
+    /** For an application that declares nothing. */
+    public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames, List<String> triedFirst,
+            List<String> approved) {
+        this(protectedNames, secretNames, triedFirst, approved, DeclaredNames.NONE);
+    }
+
+    /** Without lists for one application. */
+    public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames, List<String> triedFirst,
+            List<String> approved, DeclaredNames declared) {
+        this(protectedNames, secretNames, RestrictedNames.of(triedFirst, List.of()), RestrictedNames.of(approved, List.of()),
+                declared);
+    }
+
+    /**
+     * @param protectedNames globs; one with {@code !} in front permits names that other globs protect. If all have it, they
+     *        permit names of {@link #PROTECTED}. The names of this extension can't be permitted, and those of the application's
+     *        security only one by one, without {@code *}. Null for the default
+     * @param secretNames decides by the name as it was written
+     */
+    public NameRules(@Nullable List<String> protectedNames, Predicate<String> secretNames, RestrictedNames triedFirst,
+            RestrictedNames approved, DeclaredNames declared) {
+        this.declared = declared;
+        List<String> closing = new ArrayList<>();
+        List<String> opening = new ArrayList<>();
+        for (String glob : protectedNames == null ? List.<String> of() : protectedNames) {
+            if (glob.startsWith("!")) {
+                opening.add(glob.substring(1));
+            } else {
+                closing.add(glob);
+            }
+        }
+        this.protectedOnRequest = globs(closing);
+        this.protectedNames = protectedNames == null || (closing.isEmpty() && !opening.isEmpty()) ? globs(PROTECTED)
+                : protectedOnRequest;
+        this.opened = globs(opening);
+        this.secretNames = secretNames;
+        this.triedFirst = triedFirst;
+        this.approved = approved;
+    }
+
+    public boolean isProtected(String name) {
+        return isGuarded(name) && LogLevel.category(name) == null;
+    }
+
+    /** Whether it is protected as a TLS or SASL setting that an extension passes to its library. */
+    public boolean isProtectedForLibrary(String name) {
+        return SecuritySettings.isSecurityOfLibrary(Name.of(name).withoutProfile()) && isProtected(name);
+    }
+
+    /** Whether only administrators may change {@code name}: it concerns logging, the login, or the library of an extension. */
+    public boolean isForAdministrators(String name) {
+        String bare = Name.of(name).bare();
+        return isOfLogging(name) || (((isListed(login, name) && !isPermitted(bare))
+                || isOfLibrary(name)) && !isGuarded(name));
+    }
+
+    private boolean isOfLibrary(String name) {
+        String bare = Name.of(name).bare();
+        return SecuritySettings.isPassedToLibrary(bare) && !matches(opened, bare);
+    }
+
+    /** From now on, only administrators may change these names, which the application's login reads. */
+    public synchronized void restrictLogin(Collection<String> globs) {
+        login = login.with(globs);
+    }
+
+    /** Whether {@code name} is a log level that would be protected otherwise, or a setting of logging refers to it. */
+    public boolean isOfLogging(String name) {
+        return LogLevel.category(name) != null ? isGuarded(name)
+                : isListed(logging, name) && !isGuarded(name) && !isPermitted(Name.of(name).bare());
+    }
+
+    /**
+     * Whether another application may have {@code name} among its {@link StorableSettings}, and the operator has not protected
+     * it. Each application that does not have this setting still ignores the value.
+     */
+    public boolean isStorableForOthers(String name) {
+        String bare = Name.of(name).bare();
+        return StorableSettings.haveFormOf(name) && !SecuritySettings.include(bare) && referringSetting(name) == null
+                && (!matches(protectedOnRequest, bare) || matches(opened, bare));
+    }
+
+    private boolean isGuarded(String name) {
+        String bare = Name.of(name).bare();
+        if (matches(OWN, bare)) {
+            return true;
+        }
+        List<List<String>> reached = reachedBy(name);
+        // The name of a REST client or of a header may look like a setting of security. Then it counts as one.
+        if (!reached.isEmpty() && reached.stream().flatMap(List::stream)
+                .noneMatch(it -> SecuritySettings.include(Name.of(it).withoutProfile()))) {
+            return referringSetting(name) != null
+                    || (!isPermitted(bare) && reached.stream().anyMatch(this::isProtectedOnRequest));
+        } else if (matches(SECURITY, bare) || SecuritySettings.isSecurityOfLibrary(bare)) {
+            return !isPermitted(bare);
+        }
+        return (matches(protectedNames, bare) && !matches(opened, bare)) || referringSetting(name) != null;
+    }
+
+    /**
+     * A glob protects the whole setting, unless one of the names that it matches is permitted. So
+     * {@code quarkus.*,!quarkus.rest-client.bank.*} permits the client, though its other names begin with {@code quarkus.} too.
+     */
+    private boolean isProtectedOnRequest(List<String> namesOfSetting) {
+        List<String> bare = namesOfSetting.stream().map(it -> Name.of(it).bare()).toList();
+        return bare.stream().noneMatch(this::isPermitted)
+                && protectedOnRequest.stream().map(glob -> bare.stream().filter(glob::matches).toList())
+                        .anyMatch(matched -> !matched.isEmpty() && matched.stream().noneMatch(it -> matches(opened, it)));
+    }
+
+    /** For each setting of {@link StorableSettings} whose value {@code name} can change, its names. */
+    private List<List<String>> reachedBy(String name) {
+        StorableSettings storable = declared.settings();
+        return storable == null ? List.of()
+                : storable.settingsOf(name).stream().flatMap(it -> it.reachedBy(name)).distinct().toList();
+    }
+
+    /** All names of the setting of {@link StorableSettings} that is called {@code name}; empty if there is none. */
+    public List<String> namesOfSetting(String name) {
+        return reachedBy(name).stream().filter(it -> it.contains(name)).flatMap(List::stream).toList();
+    }
+
+    private boolean isListed(ListedNames listed, String name) {
+        return listed.include(name) || (declared.settings() != null && !listed.listed().isEmpty()
+                && reachedBy(name).stream().flatMap(List::stream).anyMatch(listed::include));
+    }
+
+    /**
+     * Whether a right for some names extends to {@code name}: a right for one name of a setting is one for all of them.
+     *
+     * @param covers true for the names for which the right was given
+     */
+    public boolean isCovered(String name, Predicate<String> covers) {
+        StorableSettings storable = declared.settings();
+        if (covers.test(name)) {
+            return true;
+        }
+        List<StorableSettings.Setting> settings = storable == null ? List.of() : storable.settingsOf(name);
+        // Two REST clients may share a name.
+        return !settings.isEmpty()
+                && settings.stream().allMatch(it -> it.names().contains(name) && it.names().stream().anyMatch(covers));
+    }
+
+    /** From now on, {@code names} are protected, unless they are permitted one by one: {@code setting} refers to them. */
+    public void protectReferences(String setting, Collection<String> names) {
+        names.forEach(it -> references.putIfAbsent(Name.of(it).bare(), SecuritySettings.shown(setting)));
+    }
+
+    /** The globs of {@code names.trial}, {@code names.approval} and the login, and the names to which these settings refer. */
+    public List<String> listed() {
+        return Stream.concat(Stream.of(triedFirst, approved).flatMap(RestrictedNames::listed), login.listed().stream())
+                .toList();
+    }
+
+    /** Whether changes of {@code setting} need a trial, an approval or an administrator, at least for one application. */
+    public boolean isRestricted(String setting) {
+        return Stream.of(triedFirst, approved).flatMap(it -> it.listsOfSetting(setting)).anyMatch(it -> isListed(it, setting))
+                || LoggingSettings.include(setting) || isListed(login, setting) || isOfLibrary(setting);
+    }
+
+    /**
+     * From now on, changes of {@code names} need what a change of {@code setting} needs, which refers to them.
+     *
+     * @param names may be globs
+     * @param canBeTried false if the application uses a new value of {@code setting} only after a restart
+     */
+    public synchronized void restrictReferences(String setting, Collection<String> names, boolean canBeTried) {
+        approved = approved.with(setting, list -> isListed(list, setting), names);
+        if (canBeTried) {
+            triedFirst = triedFirst.with(setting, list -> isListed(list, setting), names);
+        }
+        if (LoggingSettings.include(setting)) {
+            logging = logging.with(names);
+        }
+        if (isListed(login, setting) || isOfLibrary(setting)) {
+            restrictLogin(names);
+        }
+    }
+
+    /**
+     * The security setting that refers to {@code name}, to another name of the same setting, or to the list of which it is an
+     * element; null if none does.
+     */
+    public @Nullable String referringSetting(String name) {
+        if (references.isEmpty()) {
+            return null;
+        }
+        String setting = referringToName(name);
+        return setting != null || declared.settings() == null || isPermitted(Name.of(name).bare()) ? setting
+                : reachedBy(name).stream().flatMap(List::stream).map(this::referringToName).filter(Objects::nonNull).findFirst()
+                        .orElse(null);
+    }
+
+    private @Nullable String referringToName(String name) {
+        String bare = Name.of(name).bare();
+        String setting = references.get(bare);
+        for (String list : Name.of(bare).beforeBrackets()) {
+            setting = setting == null ? references.get(list) : setting;
+        }
+        return setting == null || isPermitted(bare) ? null : setting;
+    }
+
+    /** Whether settings of the application's security may have the replicated value of {@code name}. */
+    public boolean mayChangeSecurity(String name) {
+        return !isProtected(name) && (SecuritySettings.include(name) || isPermitted(Name.of(name).bare()));
+    }
+
+    private boolean isPermitted(String bare) {
+        return opened.stream().anyMatch(it -> it.isExactly(bare));
+    }
+
+    /** Whether only the application may read the value. */
+    public boolean isSecret(String name) {
+        return declared.secret().test(name) || isSecretByName(name);
+    }
+
+    /** As {@link #isSecret}, for a build that does not declare {@code name} as a secret. */
+    public boolean isSecretByName(String name) {
+        String bare = Name.of(name).bare();
+        return matches(OWN_SECRETS, bare) || ClientHeader.hasCredentials(bare)
+                || (secretNames.test(name) && LogLevel.category(name) == null
+                        && (secretNames != SECRET || !declared.plain().test(name)));
+    }
+
+    /** Whether a new value of {@code name} must be tried before it is written. */
+    public boolean isTriedFirst(String name) {
+        return !triedFirst.isEmpty() && triedFirst.listsOf(name).anyMatch(it -> isListed(it, name));
+    }
+
+    /** Whether a list for the application in the profile of {@code name} requires a trial. */
+    public boolean isTriedForApplication(String name) {
+        return triedFirst.applicationListsOf(name).anyMatch(it -> isListed(it, name));
+    }
+
+    /** Whether a second person must approve a change of {@code name}. */
+    public boolean needsApproval(String name) {
+        return haveApprovals() && approved.listsOf(name).anyMatch(it -> isListed(it, name));
+    }
+
+    /** Whether a second person must approve the changes of some names. */
+    public boolean haveApprovals() {
+        return !approved.isEmpty();
+    }
+
+    /** From now on, no change needs approval: the callers are unknown. */
+    public synchronized void turnOffApprovals() {
+        approved = RestrictedNames.NONE;
+    }
+
+    /**
+     * The rules by which nodes of one cluster may decide what is secret, that of this node first: others may run an earlier
+     * version, or another build of the application.
+     */
+    public List<Predicate<String>> secretRules() {
+        return secretNames == SECRET ? List.of(this::isSecret, this::isSecretByName, SECRET, anyOf(FORMER_SECRETS))
+                : List.of(this::isSecret, this::isSecretByName, secretNames);
+    }
+
+    static List<Glob> globs(List<String> globs) {
+        return globs.stream().map(Glob::new).toList();
+    }
+
+    static boolean matches(List<Glob> globs, String bare) {
+        for (Glob glob : globs) {
+            if (glob.matches(bare)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

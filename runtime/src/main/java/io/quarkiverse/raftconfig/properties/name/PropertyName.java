@@ -1,0 +1,103 @@
+package io.quarkiverse.raftconfig.properties.name;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which property names are valid, and how messages show them. {@link Name} has the parts of a name.
+ *
+ * <pre>
+ * name    = [ "%" profile "." ] segment { index } { "." segment { index } }
+ * profile = word
+ * segment = plain | '"' quoted '"'
+ * word    = one or more of A-Z a-z 0-9 _ -
+ * plain   = one or more of A-Z a-z 0-9 _ - / : @ $ + and spaces, but none at its beginning or end
+ * quoted  = one or more printable ASCII characters but " and \, no two dots in a row
+ * index   = "[" 0 or a number without leading zero, at most nine digits "]"
+ *         | "[" word { "." word } "]", a letter first
+ * </pre>
+ *
+ * A plain segment can be any key without a dot in {@code application.yaml}. A star is only allowed in quotes: elsewhere
+ * SmallRye Config matches it with other names. Two dots in a row are not allowed, because a proxy that normalizes paths could
+ * request another property.
+ */
+public final class PropertyName {
+    public static final int BYTES_MAX = 255;
+    /** What {@link #isApplication} allows, for messages. */
+    public static final String APPLICATION_FORM = "1 to 63 characters of [A-Za-z0-9_-]";
+    private static final int SHOWN_MAX = 20;
+
+    /** Compiled when the first name is checked: a start only compares names. */
+    private static final class Grammar {
+        static final String WORD = "[\\w-]+";
+        static final Pattern PROFILE = Pattern.compile(WORD);
+        static final String PLAIN = "[\\w/:@$+-]+(?: +[\\w/:@$+-]+)*+";
+        static final String QUOTED = "\"(?:[ -~&&[^\"\\\\.]]|\\.(?!\\.))++\"";
+        /** Of a list, or the key of a map as some libraries name it: {@code additional-properties[registry.url]}. */
+        static final String INDEX = "\\[(?:0|[1-9]\\d{0,8}|[A-Za-z][\\w-]*+(?:\\." + WORD + ")*+)]";
+        static final String SEGMENT = "(?:" + PLAIN + "|" + QUOTED + ")(?:" + INDEX + ")*+";
+        static final Pattern NAME = Pattern.compile("(?:%" + WORD + "\\.)?" + SEGMENT + "(?:\\." + SEGMENT + ")*+");
+    }
+
+    private PropertyName() {
+    }
+
+    /** Whether {@code text} can be the name of an application, which is the profile of its own properties. */
+    public static boolean isApplication(String text) {
+        return text.length() <= 63 && isProfile(text);
+    }
+
+    /** As {@link #isApplication}, but not for the profiles that all applications of Quarkus have. */
+    public static boolean canNameApplication(String profile) {
+        return isApplication(profile) && !List.of("prod", "dev", "test").contains(profile);
+    }
+
+    public static boolean isProfile(String text) {
+        return Grammar.PROFILE.matcher(text).matches();
+    }
+
+    /** What is wrong with {@code name}, and what is allowed; null if it is valid. The text does not contain the name. */
+    public static @Nullable String problem(String name) {
+        if (name.isEmpty()) {
+            return "must not be empty";
+        } else if (name.length() > BYTES_MAX || name.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
+            return "must have at most " + BYTES_MAX + " bytes";
+        }
+        Matcher matcher = Grammar.NAME.matcher(name);
+        if (matcher.matches()) {
+            return null;
+        }
+        // The longest beginning of a name, by a binary search.
+        int valid = 0;
+        for (int step = BYTES_MAX / 2 + 1; step > 0; step /= 2) {
+            int end = valid + step;
+            if (end <= name.length() && (matcher.region(0, end).matches() || matcher.hitEnd())) {
+                valid = end;
+            }
+        }
+        int position = Math.min(valid, name.stripTrailing().length()) + 1;
+        return "must consist of segments of [A-Za-z0-9_/:@$+-] or \"quoted\" segments, separated by dots. A segment may have "
+                + "an index such as [0], and the name may begin with %profile. The character at position " + position
+                + " is not allowed";
+    }
+
+    /** A name from a request in a form that can be logged: without control characters, and not too long. */
+    public static String printable(String text) {
+        StringBuilder shown = new StringBuilder();
+        text.codePoints().limit(BYTES_MAX).forEach(c -> shown.appendCodePoint(c < ' ' || c > '~' ? '?' : c));
+        return shown.toString();
+    }
+
+    /** The first names, in a form that can be logged, and the number of the others. */
+    public static <T> String shortened(Collection<T> all, Function<? super T, String> name) {
+        String first = all.stream().limit(SHOWN_MAX).map(it -> printable(name.apply(it))).collect(Collectors.joining(", "));
+        return all.size() <= SHOWN_MAX ? first : first + " and " + (all.size() - SHOWN_MAX) + " more";
+    }
+}

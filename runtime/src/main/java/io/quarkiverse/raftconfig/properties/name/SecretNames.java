@@ -1,0 +1,131 @@
+package io.quarkiverse.raftconfig.properties.name;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Recognizes the names of secrets by their words, whatever separates them: {@code api-key}, {@code api_key}, {@code apiKey} and
+ * {@code OPENAI_API_KEY} are the same. What only describes a secret, such as its length, is not one.
+ * <p>
+ * An import asks for thousands of names. So this reads a name once, and needs no regular expressions, which try each of their
+ * alternatives at each character.
+ */
+final class SecretNames {
+    /** Each secret has one of these. Most names have none, and need no closer look. */
+    private static final List<String> HINTS = List.of("pass", "pwd", "secret", "token", "credential", "private", "key", "jaas");
+    /** Inside of a word too, such as {@code dbpassword}. */
+    private static final List<String> STEMS = List.of("passw", "passphrase", "secret", "credential", "private", "apikey",
+            "accesskey", "encryptionkey", "jaas");
+    private static final Set<String> PASS = Set.of("pass", "dbpass", "userpass");
+    /** The ends of the words before {@code key}. */
+    private static final List<String> KEYS = List.of("api", "access", "account", "encryption", "license", "master", "shared",
+            "signing", "storage");
+    /** The words after {@code token} that give it another meaning. */
+    private static final Set<String> OF_TOKEN = Set.of("bucket", "buckets", "uri", "url", "endpoint", "issuer", "type");
+    /** The words between {@code max} and {@code tokens}, which count something. */
+    private static final Set<String> TOKENS = Set.of("completion", "input", "new", "output");
+    /** The last word of a switch, a number or a duration. */
+    private static final Set<String> DESCRIPTIONS = Set.of("enabled", "disabled", "required", "optional", "millis", "seconds",
+            "minutes", "hours", "days", "timeout", "ttl", "interval", "duration", "lifetime", "lifespan", "validity", "expiry",
+            "expiration", "skew", "count", "size", "length", "limit", "capacity", "rate", "strength", "iterations", "attempts",
+            "retries");
+
+    /** The last segments that say what the value is, unless they are in a secret. */
+    private static final Set<String> ATTRIBUTES = Set.of("algorithm", "audience", "endpoint", "format", "host", "hostname",
+            "issuer", "mode", "name", "port", "provider", "realm", "scope", "scopes", "type", "uri", "url", "version");
+
+    private SecretNames() {
+    }
+
+    static boolean include(String name) {
+        String plain = Name.of(name).unquoted();
+        if (!hasOne(HINTS, plain.toLowerCase(Locale.ROOT))) {
+            return false;
+        }
+        List<String> words = words(plain);
+        if (words.isEmpty() || DESCRIPTIONS.contains(words.get(words.size() - 1)) || isAttribute(plain)) {
+            return false;
+        }
+        String before = "";
+        for (int i = 0; i < words.size(); i++) {
+            String word = words.get(i);
+            int others = wordsOfOtherMeaning(words, i);
+            if (others > 0) {
+                i += others - 1;
+                before = "";
+            } else if (isSecret(before, word)) {
+                return true;
+            } else {
+                before = word;
+            }
+        }
+        return false;
+    }
+
+    /** True for {@code token-service.type}, which is the type of a service, but not for {@code tokens.type}. */
+    private static boolean isAttribute(String name) {
+        int dot = name.lastIndexOf('.');
+        return ATTRIBUTES.contains(name.substring(dot + 1).toLowerCase(Locale.ROOT))
+                && Stream.of(name.substring(0, Math.max(0, dot)).split("\\.")).map(SecretNames::words).noneMatch(
+                        it -> !it.isEmpty() && isSecret(it.size() < 2 ? "" : it.get(it.size() - 2), it.get(it.size() - 1)));
+    }
+
+    private static boolean isSecret(String before, String word) {
+        boolean isKey = word.equals("key") || word.equals("keys");
+        return PASS.contains(word) || word.endsWith("pwd") || (isKey && KEYS.stream().anyMatch(before::endsWith))
+                || (hasOne(HINTS, word) && (hasOne(STEMS, word) || hasToken(word)));
+    }
+
+    private static boolean hasOne(List<String> parts, String text) {
+        for (String part : parts) {
+            if (text.contains(part)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A tokenizer has none. */
+    private static boolean hasToken(String word) {
+        return word.replace("tokeniz", " ").replace("tokenis", " ").contains("token");
+    }
+
+    /** How many words from {@code at} on sound like a secret, but are something else; 0 for none. */
+    private static int wordsOfOtherMeaning(List<String> words, int at) {
+        String second = at + 1 < words.size() ? words.get(at + 1) : "";
+        String third = at + 2 < words.size() ? words.get(at + 2) : "";
+        return switch (words.get(at)) {
+            case "token" -> OF_TOKEN.contains(second) ? 2 : 0;
+            case "pass" -> second.equals("through") ? 2 : 0;
+            case "max" -> second.equals("tokens") ? 2 : TOKENS.contains(second) && third.equals("tokens") ? 3 : 0;
+            default -> 0;
+        };
+    }
+
+    /** In lower case. A word ends before a character that is no letter or digit, and before the capital of the next one. */
+    private static List<String> words(String name) {
+        List<String> words = new ArrayList<>();
+        int start = 0;
+        for (int i = 0; i <= name.length(); i++) {
+            boolean isEnd = i == name.length() || !isOfWord(name.charAt(i));
+            if (isEnd || (i > start && isCapital(name.charAt(i)) && !isCapital(name.charAt(i - 1)))) {
+                if (i > start) {
+                    words.add(name.substring(start, i).toLowerCase(Locale.ROOT));
+                }
+                start = isEnd ? i + 1 : i;
+            }
+        }
+        return words;
+    }
+
+    private static boolean isOfWord(char c) {
+        return isCapital(c) || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
+    }
+
+    private static boolean isCapital(char c) {
+        return c >= 'A' && c <= 'Z';
+    }
+}

@@ -1,0 +1,13 @@
+/**
+ * Group 2 of 5: what is replicated. Start reading at {@code state.ConfigState}, which applies one command.
+ * <ul>
+ * <li>{@code state} has the properties with their history, plans and proposals, and the commands that change them;
+ * <li>{@code name} parses names, and knows which are protected or secret;
+ * <li>{@code secrets} encrypts values.
+ * </ul>
+ * Nothing here knows a node, a network or Quarkus.
+ */
+@NullMarked
+package io.quarkiverse.raftconfig.properties;
+
+import org.jspecify.annotations.NullMarked;

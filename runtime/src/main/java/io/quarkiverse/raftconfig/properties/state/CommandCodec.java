@@ -1,0 +1,90 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+/** The bytes of a {@link Command}. The first is a version of {@link TransactionCodec}, or the type of another command. */
+public final class CommandCodec {
+    private static final int RESTORE_PART = 64;
+    private static final int RESTORE_VERSION = 1;
+    private static final int ROLLBACK = 65;
+    private static final int ROLLBACK_VERSION = 1;
+    private static final int ROLLBACK_VERSION_NEWEST = 3;
+    private static final int IN_SESSION = 66;
+    private static final int SESSION_VERSION = 1;
+
+    private CommandCodec() {
+    }
+
+    public static byte[] encode(Command command) {
+        if (command instanceof Transaction transaction) {
+            return TransactionCodec.encode(transaction);
+        } else if (command instanceof Rollback rollback) {
+            return encode(rollback);
+        } else if (command instanceof RestorePart part) {
+            return StateWriter.toBytes(out -> out.u8(RESTORE_PART).u8(RESTORE_VERSION).string(part.restore).number(part.number)
+                    .number(part.parts).number(part.properties).number(part.stateBytes).bytes(part.bytes));
+        } else if (command instanceof InSession inSession) {
+            return StateWriter.toBytes(out -> out.u8(IN_SESSION).u8(SESSION_VERSION).number(inSession.session())
+                    .number(inSession.serial()).number(inSession.begunAfter()).bytes(encode(inSession.write())));
+        }
+        throw new AssertionError("unhandled command: " + command);
+    }
+
+    /** Its versions 1 to 3 have the stamps of the versions 2 to 4 of a transaction. */
+    private static byte[] encode(Rollback rollback) {
+        return StateWriter.toBytes(out -> out.u8(ROLLBACK).u8(TransactionCodec.version(rollback.stamp()) - 1)
+                .field(rollback.stamp(), TransactionCodec::writeStamp).string(rollback.by()).nullable(rollback.comment())
+                .nullable(rollback.idempotencyKey())
+                .number(rollback.expectedRevision() + 1).number(rollback.toRevision()).string(rollback.prefix()));
+    }
+
+    /** Whether {@link #decode} understands {@code command}. */
+    public static boolean isReadable(byte[] command) {
+        try {
+            decode(command);
+            return true;
+        } catch (MalformedStateException e) {
+            return false;
+        }
+    }
+
+    /** @throws MalformedStateException if these are not the bytes of a command, all of them */
+    public static Command decode(byte[] bytes) {
+        int type = bytes.length == 0 ? 0 : bytes[0];
+        return switch (type) {
+            case RESTORE_PART -> StateReader.read("a part of a restore", bytes, CommandCodec::readPart);
+            case ROLLBACK -> StateReader.read("a rollback", bytes, CommandCodec::readRollback);
+            case IN_SESSION -> StateReader.read("a write in a session", bytes, CommandCodec::readInSession);
+            default -> TransactionCodec.decode(bytes);
+        };
+    }
+
+    private static RestorePart readPart(StateReader in) {
+        in.u8();
+        in.version("part of a restore", RESTORE_VERSION, RESTORE_VERSION);
+        RestorePart part = new RestorePart(in.string(), in.count(), in.count(), in.count(), in.number(), in.bytes());
+        if (part.number == 0) {
+            // A replica that could not read the whole must not begin: others could, and would differ from it.
+            ImageCodec.checkVersion(part.bytes);
+        }
+        return part;
+    }
+
+    private static Rollback readRollback(StateReader in) {
+        in.u8();
+        int version = in.version("rollback", ROLLBACK_VERSION, ROLLBACK_VERSION_NEWEST);
+        return new Rollback(TransactionCodec.readStamp(in, version + 1), in.string(), in.nullable(), in.nullable(),
+                in.number() - 1, in.number(), in.string());
+    }
+
+    private static InSession readInSession(StateReader in) {
+        in.u8();
+        in.version("write in a session", SESSION_VERSION, SESSION_VERSION);
+        long session = in.number();
+        long serial = in.number();
+        long begunAfter = in.number();
+        byte[] write = in.bytes();
+        if (write.length == 0 || write[0] == IN_SESSION || !(decode(write) instanceof StampedCommand stamped)) {
+            throw new MalformedStateException("what is in a session is neither a transaction nor a rollback");
+        }
+        return new InSession(session, serial, begunAfter, stamped);
+    }
+}

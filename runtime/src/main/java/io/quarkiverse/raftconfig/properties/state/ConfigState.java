@@ -1,0 +1,360 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.properties.state.Outcome.NotRestored.Reason;
+import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/**
+ * The state machine. One thread applies commands. Any thread may call {@link #published}.
+ * <p>
+ * Only this class decides the outcome of a command. It checks first whether the command is a retry, then whether all
+ * expectations hold. Then it applies all changes together, under one new revision. It reads no clock and no setting: the leader
+ * has added what is needed ({@link Transaction.Stamp}). An empty state can be replaced as a whole by a restore ({@link
+ * RestorePart}).
+ * <p>
+ * Everything here that affects the resulting state is part of the format: nodes of different versions must compute the same.
+ */
+public final class ConfigState {
+    private int repairs;
+    private long lastApplied;
+    private long timeMillis;
+    private PropertyTable table = PropertyTable.EMPTY;
+    private KeyMemory keys = KeyMemory.EMPTY;
+    private SessionMemory sessions = SessionMemory.EMPTY;
+    private History history = History.EMPTY;
+    private FormerClusters formerClusters = FormerClusters.NONE;
+    private @Nullable Staging staging;
+    private long historyDroppedAt;
+
+    /** The time that the changes of the current command show. */
+    private long shownMillis;
+
+    private volatile PublishedState published = snapshot();
+
+    /** The state before the first entry. */
+    public ConfigState() {
+    }
+
+    private ConfigState(PublishedState state, Transaction.Stamp stamp) {
+        this.table = state.table;
+        this.history = state.history();
+        this.timeMillis = stamp.atMillis();
+        this.shownMillis = stamp.hasShownTime() ? stamp.shownMillis() : timeMillis;
+    }
+
+    /**
+     * The state that {@link Image#writeTo} wrote, published.
+     *
+     * @throws MalformedStateException if it did not write this, or a later build did
+     */
+    public static ConfigState read(InputStream stream) throws IOException {
+        ImageCodec.Content content;
+        try {
+            content = ImageCodec.read(stream);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        ConfigState state = new ConfigState();
+        state.lastApplied = content.state().lastApplied();
+        state.take(content.state());
+        state.sessions = content.state().sessions;
+        state.staging = content.staging();
+        state.publish();
+        return state;
+    }
+
+    /** The outcome of {@code command} if it were applied to {@code state} next. Ignores idempotency keys. */
+    public static Outcome preview(PublishedState state, StampedCommand command) {
+        return new ConfigState(state, command.stamp()).change(command);
+    }
+
+    /**
+     * Applies the command of the entry at {@code index}. A rejected command is an {@link Outcome}, not an exception. A
+     * {@link MalformedStateException} means that the bytes can't be read; the state is then unchanged.
+     */
+    public Outcome apply(long index, byte[] bytes) {
+        Command command = CommandCodec.decode(bytes);
+        skip(index);
+        if (command instanceof StampedCommand stamped) {
+            Outcome outcome = apply(stamped);
+            // A restore can't be completed after another write.
+            staging = isFresh() ? staging : null;
+            return outcome;
+        } else if (command instanceof RestorePart part) {
+            return apply(part);
+        }
+        throw new AssertionError("unhandled command: " + command);
+    }
+
+    private Outcome apply(StampedCommand command) {
+        timeMillis = Math.max(timeMillis, command.stamp().atMillis());
+        shownMillis = command.stamp().hasShownTime() ? command.stamp().shownMillis() : timeMillis;
+        keys = keys.withoutExpired(timeMillis, command.stamp().keysAgeMillis());
+        Outcome outcome = decide(command);
+        sessions = sessions.within(command.stamp().keysMax(), timeMillis, command.stamp().keysAgeMillis());
+        history = history.within(command.stamp().history(), timeMillis);
+        historyDroppedAt = command.stamp().history().revisions() == 0 ? lastApplied : historyDroppedAt;
+        return outcome;
+    }
+
+    private Outcome decide(StampedCommand command) {
+        if (command instanceof InSession inSession) {
+            return changeOnce(inSession);
+        }
+        String key = command.idempotencyKey();
+        return key == null ? change(command) : changeOnce(RememberedResult.Key.of(command, key), command);
+    }
+
+    private Outcome apply(RestorePart part) {
+        if (!isFresh()) {
+            return new Outcome.NotRestored(Reason.NOT_FRESH);
+        }
+        Staging before = staging;
+        Staging now = Staging.after(before, part);
+        if (now == null) {
+            // This part belongs to a restore that another one has replaced. The other one continues.
+            return new Outcome.NotRestored(Reason.INTERRUPTED);
+        } else if (!now.isWhole()) {
+            staging = now;
+            return new Outcome.PartTaken();
+        }
+        staging = null;
+        try {
+            take(now.state());
+        } catch (MalformedStateException e) {
+            return new Outcome.NotRestored(Reason.MALFORMED);
+        }
+        return new Outcome.Restored(table.revision());
+    }
+
+    private boolean isFresh() {
+        return snapshot().isFresh();
+    }
+
+    /** Takes over everything except the index and the sessions: these belong to the log, and {@code other} may have another. */
+    private void take(PublishedState other) {
+        timeMillis = Math.max(timeMillis, other.timeMillis());
+        table = other.table;
+        keys = other.keys;
+        history = other.history();
+        formerClusters = other.formerClusters();
+    }
+
+    /** This state continues in another cluster, which replaces {@code cluster}. */
+    public void replaceCluster(String cluster) {
+        formerClusters = formerClusters.with(cluster);
+    }
+
+    /** Skips the entry at {@code index}, which has no command. */
+    public void skip(long index) {
+        if (index != lastApplied + 1) {
+            throw new IllegalStateException("entry " + index + " was given to be applied after entry " + lastApplied);
+        }
+        lastApplied = index;
+    }
+
+    /** The last entry that was applied here and has dropped the whole history ({@link HistoryLimits#NOTHING}); 0 for none. */
+    public long historyDroppedAt() {
+        return historyDroppedAt;
+    }
+
+    /**
+     * Takes over the content of {@code later} and publishes it. {@code later} must not be used afterwards.
+     *
+     * @throws IllegalArgumentException if {@code later} is older than this state
+     */
+    public void install(ConfigState later) {
+        if (later.lastApplied <= lastApplied || later.table.revision() < table.revision()) {
+            throw new IllegalArgumentException(later.snapshot() + " after " + snapshot());
+        }
+        become(later);
+    }
+
+    /** A cheap digest. At the same index it is equal on all nodes that have applied the same commands by the same rules. */
+    public long hash() {
+        return StateHash.of(table.revision(), table.namesRevision(), timeMillis, table.sizeBytes(), table.hash(),
+                history.oldestRevision(), history.sizeBytes(), keys.size(), keys.newestIndex(), sessions.size(),
+                sessions.forgottenUpTo());
+    }
+
+    /**
+     * Takes over the content of {@code right} and publishes it, though this state may have come further: it was not the
+     * committed one. {@code right} must not be used afterwards.
+     */
+    public void replaceWith(ConfigState right) {
+        repairs++;
+        timeMillis = right.timeMillis;
+        become(right);
+    }
+
+    private void become(ConfigState other) {
+        lastApplied = other.lastApplied;
+        take(other.published);
+        sessions = other.sessions;
+        staging = other.staging;
+        published = snapshot();
+    }
+
+    /** Makes the applied changes visible to readers. */
+    public void publish() {
+        if (published.lastApplied() != lastApplied) {
+            published = snapshot();
+        }
+    }
+
+    /** The last published state. Thread-safe. */
+    public PublishedState published() {
+        return published;
+    }
+
+    /** The whole current state. Immutable, so another thread can write it while this one applies more commands. */
+    public Image image() {
+        PublishedState state = snapshot();
+        Staging stagingNow = staging;
+        return out -> ImageCodec.write(out, state, stagingNow);
+    }
+
+    private PublishedState snapshot() {
+        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history, formerClusters);
+    }
+
+    /** A rejected command is remembered, too: its caller may know the result, so a delayed copy must not succeed later. */
+    private Outcome changeOnce(RememberedResult.Key key, StampedCommand command) {
+        String fingerprint = Fingerprint.of(command);
+        RememberedResult remembered = keys.find(key, command.stamp().namesCallers());
+        if (remembered != null) {
+            return remembered.answer(command, fingerprint);
+        } else if (keys.size() >= command.stamp().keysMax()) {
+            return new Outcome.KeysExhausted();
+        }
+        boolean succeeded = succeeds(command);
+        Outcome outcome = change(command, succeeded);
+        Memory memory = Memory.of(command, succeeded, outcome);
+        keys = keys.with(new RememberedResult(key, keys.next(lastApplied), timeMillis, shownMillis, fingerprint, memory));
+        return outcome;
+    }
+
+    /** As with a key, but only the last write of a session is remembered. */
+    private Outcome changeOnce(InSession command) {
+        StampedCommand write = command.write();
+        SessionMemory.Last last = sessions.find(command.session());
+        if (last != null && last.serial() == command.serial() && last.memory().fits(write)) {
+            return last.memory().outcome(write, last.shownMillis());
+        } else if (sessions.isTooLateFor(command)) {
+            return new Outcome.Forgotten();
+        }
+        boolean succeeded = succeeds(write);
+        Outcome outcome = change(write, succeeded);
+        sessions = sessions.with(new SessionMemory.Last(command.session(), command.serial(), lastApplied, timeMillis,
+                shownMillis, Memory.of(write, succeeded, outcome)));
+        return outcome;
+    }
+
+    private Outcome change(StampedCommand command) {
+        return change(command, succeeds(command));
+    }
+
+    private boolean succeeds(StampedCommand command) {
+        return !(command instanceof Transaction transaction)
+                || transaction.compares().stream().allMatch(it -> holds(it.expectation(), table.byName().get(it.name())));
+    }
+
+    private Outcome change(StampedCommand command, boolean succeeded) {
+        if (command instanceof Transaction transaction) {
+            return change(transaction, succeeded);
+        } else if (command instanceof Rollback rollback) {
+            return rollBack(rollback);
+        }
+        throw new AssertionError("unhandled command: " + command);
+    }
+
+    private Outcome change(Transaction transaction, boolean succeeded) {
+        if (!isAt(transaction.expectedRevision())) {
+            return new Outcome.Mismatch(Outcome.WHOLE_STATE, table.revision());
+        }
+        List<Change> changes = transaction.changes(succeeded);
+        for (Change change : changes) {
+            Property current = table.byName().get(change.name());
+            if (!holds(change.expectation(), current)) {
+                return new Outcome.Mismatch(change.name(), current == null ? 0 : current.revision());
+            }
+        }
+        Edit edit = new Edit(table, transaction.by(), shownMillis, transaction.comment());
+        List<Outcome.Result> results = new ArrayList<>();
+        for (Change change : changes) {
+            results.add(edit.set(Plan.begun(change.name(), clocks()), change.value()));
+        }
+        take(edit);
+        return new Outcome.Applied(table.revision(), succeeded, results, false);
+    }
+
+    private boolean isAt(long expected) {
+        return expected == Transaction.ANY_REVISION || expected == table.revision();
+    }
+
+    private Outcome rollBack(Rollback rollback) {
+        long to = rollback.toRevision();
+        long revision = table.revision();
+        if (!isAt(rollback.expectedRevision()) || to > revision) {
+            return new Outcome.Mismatch(Outcome.WHOLE_STATE, revision);
+        } else if (!history.reaches(to)) {
+            return new Outcome.Compacted(history.oldestRevision());
+        }
+        Edit edit = new Edit(table, rollback.by(), shownMillis, rollback.comment());
+        for (PropertyChange back : Plans.back(snapshot(), to, rollback.prefix(), clocks())) {
+            Property then = back.after();
+            edit.set(back.name(), then == null ? null : then.value());
+        }
+        take(edit);
+        return new Outcome.RolledBack(table.revision(), edit.hasChanged(), false);
+    }
+
+    /** As of the current command. */
+    private Clocks clocks() {
+        return new Clocks(Instant.ofEpochMilli(shownMillis), timeMillis);
+    }
+
+    private void take(Edit edit) {
+        if (edit.hasChanged()) {
+            Plans.cancelEarlier(edit);
+            table = edit.table();
+            history = history.with(edit.revision(), timeMillis);
+        }
+    }
+
+    private static boolean holds(Expectation expectation, @Nullable Property current) {
+        if (expectation instanceof Expectation.None) {
+            return true;
+        } else if (expectation instanceof Expectation.Absent) {
+            return current == null;
+        } else if (expectation instanceof Expectation.Present) {
+            return current != null;
+        } else if (expectation instanceof Expectation.AtRevision at) {
+            return current != null && current.revision() == at.revision();
+        } else if (expectation instanceof Expectation.WithValue with) {
+            return current != null && current.value().equals(with.value());
+        } else if (expectation instanceof Expectation.AtVersion at) {
+            return current != null && current.version() == at.version();
+        }
+        throw new AssertionError("unhandled expectation: " + expectation);
+    }
+
+    /** A whole state at one index. */
+    public interface Image {
+        /** Canonical: equal states give equal bytes. Flushes, but does not close. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+}

@@ -1,0 +1,42 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.ConfigSnapshot;
+import io.quarkiverse.raftconfig.Property;
+
+/** The properties at one revision, present or past: all, or those with a prefix. Immutable. */
+public record ConfigTable(long revision, NavigableMap<String, Property> properties) implements ConfigSnapshot {
+    @Override
+    public Optional<Property> get(String name) {
+        return Optional.ofNullable(properties.get(name));
+    }
+
+    /** Only the properties whose name begins with {@code prefix}. */
+    public ConfigTable below(String prefix) {
+        return new ConfigTable(revision, below(prefix, properties));
+    }
+
+    /** The part of {@code all} whose names begin with {@code prefix}: no name has the largest character. */
+    static <V> NavigableMap<String, V> below(String prefix, NavigableMap<String, V> all) {
+        return all.subMap(prefix, true, prefix + Character.MAX_VALUE, false);
+    }
+
+    /**
+     * The first properties whose name begins with {@code prefix}, in the order of names.
+     *
+     * @param after the name before the first; null to begin with the first
+     */
+    public List<Property> page(String prefix, @Nullable String after, int limit) {
+
+        NavigableMap<String, Property> all = below(prefix, properties);
+        return (after == null ? all : all.tailMap(after, false)).values().stream().limit(limit)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+}

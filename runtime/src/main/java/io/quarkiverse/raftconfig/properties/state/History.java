@@ -1,0 +1,245 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.RevisionCompacted;
+
+/**
+ * The last revisions, up to the newest, without a gap. Immutable.
+ *
+ * <pre>
+ * revision   1 ... 4 | 5        6    ...  newest
+ *          forgotten | oldest
+ *                    state 4, 5, 6 ... can be put together
+ * </pre>
+ *
+ * Requests for older revisions or states fail with {@link RevisionCompacted}.
+ *
+ * @param newestRevision the revision of the state that it belongs to
+ * @param loggedAtMillis the log's time at each revision. It never decreases, unlike the time that the revision itself shows
+ * @param sizeBytes the estimated memory of the history: mostly earlier values of properties
+ */
+public record History(long newestRevision, TreePMap<Long, Revision> kept, TreePMap<Long, Long> loggedAtMillis, long sizeBytes) {
+
+    /** The history of a state to which nothing was written. */
+    static final History EMPTY = forgottenUpTo(0);
+
+    /** The estimated size of a revision, and of a change, without their texts. Part of the format. */
+    private static final long OVERHEAD_BYTES = 64;
+
+    /** Without the revisions up to {@code newest}. */
+    static History forgottenUpTo(long newestRevision) {
+        return new History(newestRevision, TreePMap.empty(), TreePMap.empty(), 0);
+    }
+
+    /** The oldest revision in the history; one more than the newest revision if the history is empty. */
+    public long oldestRevision() {
+        return newestRevision - kept.size() + 1;
+    }
+
+    /**
+     * The changes of {@code revision}; null if it does not exist yet.
+     *
+     * @throws RevisionCompacted if the history no longer has it
+     */
+    public @Nullable Revision find(long revision) {
+        if (revision < 1 || revision > newestRevision) {
+            return null;
+        } else if (revision < oldestRevision()) {
+            throw new RevisionCompacted(revision, oldestRevision());
+        }
+        return kept.get(revision);
+    }
+
+    /**
+     * All revisions after {@code revision}, the oldest first; none if it does not exist yet.
+     *
+     * @param revision 0 for all since the first
+     * @throws RevisionCompacted if the history no longer has one of them
+     */
+    public Collection<Revision> after(long revision) {
+        if (!reaches(revision)) {
+            throw new RevisionCompacted(revision + 1, oldestRevision());
+        }
+        return kept.tailMap(revision, false).values();
+    }
+
+    /** The names that were changed after {@code revision}, also if they were removed again, as far as the history shows. */
+    Set<String> changedAfter(long revision) {
+        return kept.tailMap(revision, false).values().stream().flatMap(it -> it.changes().stream()).map(PropertyChange::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** The changes of one property, the newest first: each revision that changed it, without changes of other properties. */
+    public List<Revision> of(String name) {
+        List<Revision> found = new ArrayList<>();
+        for (Revision revision : newestFirst()) {
+            for (PropertyChange change : revision.changes()) {
+                if (change.name().equals(name)) {
+                    found.add(new Revision(revision.revision(), revision.by(), revision.at(), revision.comment(),
+                            List.of(change)));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Whether the state at {@code revision} can still be computed; {@code revision} is at most the newest. */
+    public boolean reaches(long revision) {
+        return revision + 1 >= oldestRevision();
+    }
+
+    /** The log's time at {@code revision}, which must be in the history. */
+    long loggedAtMillis(long revision) {
+        return Objects.requireNonNull(loggedAtMillis.get(revision));
+    }
+
+    boolean hasShownTimes() {
+        return kept.values().stream().anyMatch(it -> it.at().toEpochMilli() != loggedAtMillis(it.revision()));
+    }
+
+    /** With one more revision, which was made at {@code atMillis} by the log's time. */
+    History with(Revision next, long atMillis) {
+        if (next.revision() != newestRevision + 1) {
+            throw new IllegalArgumentException("revision " + next.revision() + " after revision " + newestRevision);
+        }
+        return new History(newestRevision + 1, kept.plus(next.revision(), next), loggedAtMillis.plus(next.revision(), atMillis),
+                sizeBytes + sizeBytes(next));
+    }
+
+    /**
+     * The same revisions as in {@code stored}, but with the values of this history and of {@code next}.
+     *
+     * @param next the revisions after {@link #newestRevision()}
+     */
+    History followedBy(List<Revision> next, History stored) {
+        TreePMap<Long, Revision> revisions = kept;
+        for (Revision revision : next) {
+            revisions = revisions.plus(revision.revision(), revision);
+        }
+        while (revisions.size() > stored.kept.size()) {
+            revisions = revisions.minusFirstEntry();
+        }
+        return new History(stored.newestRevision, revisions, stored.loggedAtMillis, stored.sizeBytes);
+    }
+
+    /** Without the revisions before {@code oldest}. */
+    History since(long oldest) {
+        History rest = this;
+        while (!rest.kept.isEmpty() && rest.oldestRevision() < oldest) {
+            rest = rest.withoutOldest();
+        }
+        return rest;
+    }
+
+    private History withoutOldest() {
+        return new History(newestRevision, kept.minusFirstEntry(), loggedAtMillis.minusFirstEntry(),
+                sizeBytes - sizeBytes(kept.firstEntry().getValue()));
+    }
+
+    /** Without revisions that exceed {@code limits} at {@code nowMillis}, the log's time. Part of the format. */
+    History within(HistoryLimits limits, long nowMillis) {
+        History rest = this;
+        while (!rest.kept.isEmpty()) {
+            boolean tooMany = rest.kept.size() > limits.revisions();
+            boolean tooOld = nowMillis - loggedAtMillis(rest.oldestRevision()) >= limits.ageMillis();
+            // The newest revision is always kept, so that it can be undone, even if it replaced nearly all properties.
+            boolean tooLarge = rest.sizeBytes > limits.bytes() && rest.kept.size() > 1;
+            if (!tooMany && !tooOld && !tooLarge) {
+                break;
+            }
+            rest = rest.withoutOldest();
+        }
+        return rest;
+    }
+
+    /**
+     * The properties at {@code revision}.
+     *
+     * @param revision at most the newest
+     * @param now the properties at the newest
+     * @throws RevisionCompacted if the history no longer reaches back that far
+     */
+    TreePMap<String, Property> at(long revision, TreePMap<String, Property> now) {
+        TreePMap<String, Property> then = now;
+        for (var span : between(revision, newestRevision).entrySet()) {
+            Property before = span.getValue().before;
+            then = before == null ? then.minus(span.getKey()) : then.plus(span.getKey(), before);
+        }
+        return then;
+    }
+
+    /**
+     * How {@code to} differs from {@code from} in the names that begin with {@code prefix}, sorted by name. A property with the
+     * same value in both is left out. {@code from} may be later than {@code to}. Part of the format.
+     *
+     * @param hidden names that are included even if the value is the same again, so that the result does not reveal that
+     * @throws RevisionCompacted if the history no longer reaches back that far
+     */
+    public List<PropertyChange> diff(long from, long to, String prefix, Predicate<String> hidden) {
+        List<PropertyChange> changes = new ArrayList<>();
+        ConfigTable.below(prefix, between(Math.min(from, to), Math.max(from, to))).forEach((name, span) -> {
+            boolean isThere = span.before != null || span.after != null;
+            if (!span.isSameValue() || (isThere && hidden.test(name))) {
+                changes.add(from <= to ? new PropertyChange(name, span.before, span.after)
+                        : new PropertyChange(name, /* before= */ span.after, /* after= */ span.before));
+            }
+        });
+        return changes;
+    }
+
+    /** A property that was changed between two revisions, as it was at both. */
+    record Span(@Nullable Property before, @Nullable Property after) {
+        boolean isSameValue() {
+            return Objects.equals(before == null ? null : before.value(), after == null ? null : after.value());
+        }
+    }
+
+    /** The properties that were changed after {@code from}, up to {@code to}, sorted by name. */
+    NavigableMap<String, Span> between(long from, long to) {
+        if (from < 0 || to > newestRevision) {
+            throw new IllegalArgumentException("revisions " + from + " to " + to + " of a state at revision " + newestRevision);
+        } else if (!reaches(from)) {
+            throw new RevisionCompacted(from, oldestRevision());
+        }
+        NavigableMap<String, Span> spans = new TreeMap<>();
+        for (Revision revision : kept.subMap(from, false, to, true).values()) {
+            for (PropertyChange change : revision.changes()) {
+                Span earlier = spans.get(change.name());
+                spans.put(change.name(), new Span(earlier == null ? change.before() : earlier.before, change.after()));
+            }
+        }
+        return spans;
+    }
+
+    /** All revisions in the history. */
+    public Collection<Revision> newestFirst() {
+        return kept.descendingMap().values();
+    }
+
+    /** Part of the format. */
+    static long sizeBytes(Revision revision) {
+        long bytes = OVERHEAD_BYTES + TransactionCodec.utf8Length(revision.by())
+                + TransactionCodec.utf8Length(revision.comment());
+        for (PropertyChange change : revision.changes()) {
+            Property before = change.before();
+            bytes += OVERHEAD_BYTES + TransactionCodec.utf8Length(change.name())
+                    + PublishedState.sizeBytes(before);
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,100 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+
+/**
+ * The bytes of a {@link History}, a part of those of its state. Without a shown time, it equals the log's time.
+ * <p>
+ * A change is written without the property after it: that is the property before its next change, or the current one. So
+ * nothing is written twice, and the two can't contradict each other.
+ */
+final class HistoryCodec {
+    private HistoryCodec() {
+    }
+
+    static Stream<Consumer<StateWriter>> pieces(History history, boolean withShownTimes) {
+        Consumer<StateWriter> count = out -> out.number(history.newestRevision() - history.oldestRevision() + 1);
+        return Stream.concat(Stream.of(count), history.newestFirst().stream()
+                .map(revision -> out -> write(out, revision, history.loggedAtMillis(revision.revision()), withShownTimes)));
+    }
+
+    private static void write(StateWriter out, Revision revision, long loggedAtMillis, boolean withShownTimes) {
+        out.string(revision.by()).number(loggedAtMillis);
+        if (withShownTimes) {
+            out.number(revision.at().toEpochMilli());
+        }
+        out.nullable(revision.comment()).all(revision.changes(),
+                (to, it) -> to.string(it.name()).optional(it.before(), OutcomeCodec::writeContent));
+    }
+
+    /**
+     * @param newest the revision of the state
+     * @param now its properties
+     */
+    static History read(StateReader in, long newest, TreePMap<String, Property> now, boolean withShownTimes) {
+        int count = in.count();
+        if (count > newest) {
+            throw new MalformedStateException("a history of " + count + " revisions, at revision " + newest);
+        }
+        Map<String, Property> touched = new HashMap<>();
+        SortedMap<Long, Revision> revisions = new TreeMap<>();
+        SortedMap<Long, Long> loggedAtMillis = new TreeMap<>();
+        long sizeBytes = 0;
+        long laterMillis = Long.MAX_VALUE;
+        for (long number = newest; number > newest - count; number--) {
+            String by = in.string();
+            long atMillis = in.number();
+            if (atMillis > laterMillis) {
+                throw new MalformedStateException("the history is not in order");
+            }
+            laterMillis = atMillis;
+            loggedAtMillis.put(number, atMillis);
+            Instant at = Instant.ofEpochMilli(withShownTimes ? in.number() : atMillis);
+            Revision revision = new Revision(number, by, at, in.nullable(), readChanges(in, number, now, touched));
+            revisions.put(number, revision);
+            sizeBytes += History.sizeBytes(revision);
+        }
+        return new History(newest, TreePMap.fromSortedMap(revisions), TreePMap.fromSortedMap(loggedAtMillis), sizeBytes);
+    }
+
+    /** @param touched the properties that later revisions have changed, as they were before that; null if one did not exist */
+    private static List<PropertyChange> readChanges(StateReader in, long revision, TreePMap<String, Property> now,
+            Map<String, @Nullable Property> touched) {
+        int count = in.count();
+        List<PropertyChange> changes = new ArrayList<>(Math.min(count, 1024));
+        Set<String> names = new HashSet<>();
+        for (int i = 0; i < count; i++) {
+            String name = in.string();
+            Property before = in.flag() ? OutcomeCodec.readContent(in, name) : null;
+            Property after = touched.containsKey(name) ? touched.get(name) : now.get(name);
+            boolean fits = (before != null || after != null) && (before == null || before.revision() < revision)
+                    && (after == null || after.revision() == revision);
+            if (!fits || !names.add(name)) {
+                throw new MalformedStateException("the history does not lead to the state");
+            }
+            changes.add(new PropertyChange(name, before, after));
+            touched.put(name, before);
+        }
+        if (count == 0) {
+            throw new MalformedStateException("a revision that did nothing");
+        }
+        return changes;
+    }
+}

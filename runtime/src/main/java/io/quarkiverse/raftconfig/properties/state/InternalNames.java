@@ -1,0 +1,70 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.List;
+import java.util.NavigableMap;
+
+import org.pcollections.TreePMap;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/**
+ * The names of properties that store a {@link Plan} or a {@link Proposal}. Clients and the application never see them: they get
+ * plans and proposals, and properties, revisions and events without these names.
+ */
+public final class InternalNames {
+    /** They begin with one of these. A name that does may still be an ordinary one. */
+    private static final List<String> PREFIXES = List.of(Plan.AT, Plan.UNTIL, Proposal.PREFIX);
+
+    private InternalNames() {
+    }
+
+    public static boolean contain(String name) {
+        return name.startsWith("%") && (Plans.isPlan(name) || Proposal.isStored(name));
+    }
+
+    /** Most states have none, and each write asks several times. So this only looks for the sign with which they begin. */
+    static boolean mayBeIn(NavigableMap<String, Property> properties) {
+        String first = properties.ceilingKey("%");
+        return first != null && first.startsWith("%");
+    }
+
+    /** The property that a plan or a proposal with this name is about; {@code name} itself if it is an ordinary one. */
+    public static String propertyOf(String name) {
+        return name.startsWith("%") ? Plan.nameOf(Proposal.nameOf(name)) : name;
+    }
+
+    /** What rules must check instead of {@code change}: the value that it plans or proposes, under the name of its property. */
+    public static Change meant(Change change) {
+        return !contain(change.name()) ? change
+                : new Change(propertyOf(change.name()), Proposal.checked(change).value(), change.expectation());
+    }
+
+    static ConfigTable without(long revision, TreePMap<String, Property> properties) {
+        if (!mayBeIn(properties)) {
+            return new ConfigTable(revision, properties);
+        }
+        List<String> internal = PREFIXES.stream().flatMap(it -> ConfigTable.below(it, properties).keySet().stream())
+                .filter(InternalNames::contain).toList();
+        return new ConfigTable(revision, internal.isEmpty() ? properties : properties.minusAll(internal));
+    }
+
+    /** A copy only of a part of a state. */
+    static TreePMap<String, Property> persistent(NavigableMap<String, Property> properties) {
+        return properties instanceof TreePMap<String, Property> tree ? tree : TreePMap.from(properties);
+    }
+
+    public static List<PropertyChange> without(List<PropertyChange> changes) {
+        return changes.stream().noneMatch(it -> contain(it.name())) ? changes
+                : changes.stream().filter(it -> !contain(it.name())).toList();
+    }
+
+    /** It may have no changes left. */
+    static Revision without(Revision revision) {
+        List<PropertyChange> changes = without(revision.changes());
+        return changes.size() == revision.changes().size() ? revision
+                : new Revision(revision.revision(), revision.by(), revision.at(), revision.comment(), changes);
+    }
+}

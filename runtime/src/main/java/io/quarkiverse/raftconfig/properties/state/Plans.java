@@ -1,0 +1,307 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.PlannedChange.Kind;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+
+/**
+ * Changes that begin later, or end by themselves. A property has at most one {@link Plan}.
+ *
+ * <pre>
+ * put x=5 until Sunday    x: 1 -> 5    %until+Sunday.x = 1          in one transaction
+ * Sunday                  x: 5 -> 1    %until+Sunday.x is removed   in one transaction
+ * </pre>
+ *
+ * The state removes a plan in the revision that changes its property otherwise ({@link #cancelEarlier}). So the leader only
+ * expects that the plan is still there: then it can't make a change twice, or after somebody else has changed the property.
+ */
+public final class Plans {
+
+    private Plans() {
+    }
+
+    static List<PlannedChange> in(PublishedState state) {
+        return stored(state).filter(it -> it.holds(state)).map(Plan::change)
+                .sorted(Comparator.comparing(PlannedChange::at).thenComparing(PlannedChange::name)).toList();
+    }
+
+    /** The plan that {@code property} stores, whether it still holds or not; null if it stores none. */
+    public static @Nullable PlannedChange of(Property property) {
+        Plan plan = Plan.of(property);
+        return plan == null ? null : plan.change();
+    }
+
+    /** What is planned for {@code name}; null for nothing. */
+    static @Nullable PlannedChange find(PublishedState state, String name) {
+        Plan plan = plan(state, name);
+        return plan == null ? null : plan.change();
+    }
+
+    static List<PlannedChange> of(PublishedState state, Set<String> names) {
+        return plansOf(state, names::contains).map(Plan::change).toList();
+    }
+
+    /** The property {@code name} and the one that stores its plan, as far as they exist. */
+    public static List<Property> withItsPlan(PublishedState state, String name) {
+        Plan plan = plan(state, name);
+        return Stream.of(state.find(name), plan == null ? null : state.find(plan.stored())).filter(Objects::nonNull).toList();
+    }
+
+    /** Whether a property with this name stores the end of a temporary value. */
+    public static boolean isEnd(String name) {
+        return Plan.isEnd(name);
+    }
+
+    /** The change that {@code change} plans to begin; {@code change} itself if it plans no begin. */
+    public static Change beginningNow(Change change) {
+        PlannedChange plan = change.value() == null || !isPlan(change.name()) ? null
+                : of(new Property(change.name(), change.value(), 1, 1, 1, "", Instant.EPOCH, null));
+        return plan == null || plan.kind() != Kind.BEGIN ? change : new Change(plan.name(), plan.value(), Expectation.none());
+    }
+
+    /** The same command, with the names that the state would give its plans at {@code now}: their durations have begun. */
+    public static Transaction begun(Transaction command, Clocks now) {
+        return command.with(command.changes().stream()
+                .map(it -> new Change(Plan.begun(it.name(), now), it.value(), it.expectation())).toList(), command.otherwise());
+    }
+
+    /** The name of the property that a stored plan changes; {@code name} itself if it is not that of a plan. */
+    public static String nameOf(String name) {
+        return name.startsWith("%") ? Plan.nameOf(name) : name;
+    }
+
+    /** As {@link Plan#nameAsSent}; also null if {@code stored} is not a plan. */
+    public static @Nullable String nameAsSent(Property stored) {
+        Plan plan = isPlan(stored.name()) ? Plan.of(stored) : null;
+        return plan == null ? null : plan.nameAsSent(stored.modifiedAt());
+    }
+
+    /** Whether a property with this name stores a plan. */
+    public static boolean isPlan(String name) {
+        return !nameOf(name).equals(name);
+    }
+
+    /** Whether {@code command} plans something. Then its leader must know the log's time, by which durations count. */
+    public static boolean areMadeBy(StampedCommand command) {
+        return command instanceof InSession inSession ? areMadeBy(inSession.write())
+                : command instanceof Transaction transaction
+                        && transaction.changes().stream().anyMatch(it -> it.value() != null && Plan.isOfState(it.name()));
+    }
+
+    /**
+     * What must be written instead of {@code write}, which is to begin or end at a given time. If its compares don't hold, the
+     * state has changed: call this again.
+     *
+     * @param write without compares
+     * @param at when it is to be made; null for now
+     * @param until when the properties return to their values; null for never. An earlier end of the same property is replaced,
+     *        and its value kept. A duration counts from the begin
+     * @param former whether a member can only read the plans of lower feature levels. These have no durations
+     */
+    public static Transaction planned(Transaction write, @Nullable PlannedTime at, @Nullable PlannedTime until,
+            PublishedState state, boolean former) {
+        List<Compare> unchanged = new ArrayList<>();
+        List<Change> changes = new ArrayList<>(at == null ? write.changes() : List.of());
+        for (Change change : write.changes()) {
+            Property now = state.find(change.name());
+            unchanged.add(new Compare(change.name(), as(now)));
+            if (now == null && change.value() == null) {
+                continue;
+            }
+            Plan earlier = plan(state, change.name());
+            Change plan = at == null ? end(change, now, earlier, until, former) : begin(change, now, at, until, former);
+            boolean endsAsItIs = plan.value() == null;
+            if (!endsAsItIs) {
+                changes.add(plan);
+            }
+            if (earlier != null && (endsAsItIs || !earlier.stored().equals(plan.name()))) {
+                changes.add(new Change(earlier.stored(), null, Expectation.none()));
+            }
+        }
+        return write.with(changes, List.of()).comparing(unchanged, List.of());
+    }
+
+    private static Change begin(Change change, @Nullable Property now, PlannedTime at, @Nullable PlannedTime until,
+            boolean former) {
+        String value = change.value() == null && now != null ? now.value() : change.value();
+        return plan(Kind.BEGIN, change.name(), at, until, change.value() == null, now == null, value, former);
+    }
+
+    static Change end(Change change, @Nullable Property now, @Nullable Plan earlier, @Nullable PlannedTime until,
+            boolean former) {
+        if (until == null) {
+            throw new IllegalArgumentException("neither a begin nor an end");
+        }
+        String back = earlier != null && earlier.change().kind() == Kind.END ? earlier.change().value()
+                : now == null ? null : now.value();
+        return plan(Kind.END, change.name(), until, null, back == null, change.value() == null,
+                back == null ? change.value() : back, former);
+    }
+
+    private static Change plan(Kind kind, String name, PlannedTime due, @Nullable PlannedTime until, boolean removes,
+            boolean expectsAbsence, @Nullable String value, boolean former) {
+        return new Change(former
+                ? Plan.storedFormerly(kind, name, Objects.requireNonNull(due.at()), until == null ? null : until.at(), removes,
+                        expectsAbsence)
+                : Plan.stored(kind, name, due, until, removes), value, Expectation.none());
+    }
+
+    /**
+     * The properties without those that store something else, and as they are after the planned ends: a file with temporary
+     * values would make them permanent.
+     */
+    static ConfigTable lasting(long revision, TreePMap<String, Property> properties) {
+        TreePMap<String, Property> lasting = InternalNames.persistent(InternalNames.without(revision, properties).properties());
+        for (Property stored : stored(properties).toList()) {
+            Plan plan = Plan.of(stored);
+            PlannedChange end = plan == null ? null : plan.change();
+            Property now = end == null ? null : properties.get(end.name());
+            if (end != null && end.kind() == Kind.END && (now == null || now.revision() <= end.revision())) {
+                lasting = end.value() == null ? lasting.minus(end.name())
+                        : lasting.plus(end.name(), new Property(end.name(), end.value(), end.revision(), end.revision(), 1,
+                                end.by(), stored.modifiedAt(), end.comment()));
+            }
+        }
+        return new ConfigTable(revision, lasting);
+    }
+
+    /** {@code changes} without internal names, and without those that a planned end among them takes back. */
+    public static List<Change> permanent(List<Change> changes) {
+        Set<String> temporary = changes.stream().filter(it -> it.value() != null && Plan.isEnd(it.name()))
+                .map(it -> nameOf(it.name())).collect(Collectors.toSet());
+        return changes.stream().filter(it -> !InternalNames.contain(it.name()) && !temporary.contains(it.name())).toList();
+    }
+
+    /** Removes what is planned for {@code name}; null if nothing is. */
+    public static @Nullable Transaction cancelled(PublishedState state, String name) {
+        Plan plan = plan(state, name);
+        return plan == null ? null : new Transaction("", null, null, List.of(done(plan)));
+    }
+
+    /**
+     * Removes what was planned before {@code edit} for the properties that it changes, or for which it has another plan. Part
+     * of the format.
+     */
+    static void cancelEarlier(Edit edit) {
+        List<Property> plans = below(Plan.PREFIXES_OF_STATE, edit.table().byName());
+        if (plans.isEmpty()) {
+            return;
+        }
+        Set<String> changed = new HashSet<>();
+        long revision = edit.table().revision();
+        edit.revision().changes().stream().filter(it -> it.after() != null || !Plan.isOfState(it.name()))
+                .forEach(it -> changed.add(nameOf(it.name())));
+        plans.stream().filter(it -> it.revision() < revision && changed.contains(nameOf(it.name())))
+                .forEach(it -> edit.set(it.name(), null));
+    }
+
+    /**
+     * What a rollback changes. The plans come back with their properties. A temporary value that has ended meanwhile does not:
+     * the property gets the value that it had afterwards. A begin is not made again. Part of the format.
+     *
+     * @param prefix of the properties
+     */
+    static Collection<PropertyChange> back(PublishedState state, long toRevision, String prefix, Clocks now) {
+        SortedMap<String, PropertyChange> changes = new TreeMap<>();
+        List<Plan> ended = new ArrayList<>();
+        for (PropertyChange change : state.diff(state.revision(), toRevision, "")) {
+            boolean isPlan = Plan.isOfState(change.name());
+            Plan then = !isPlan || change.after() == null ? null : Plan.of(change.after());
+            if ((isPlan ? nameOf(change.name()) : change.name()).startsWith(prefix)) {
+                if (then == null || !then.due().isOver(now)) {
+                    changes.put(change.name(), change);
+                } else if (then.change().kind() == Kind.END) {
+                    ended.add(then);
+                }
+            }
+        }
+        ended.forEach(it -> end(it.change(), state, changes));
+        return changes.values();
+    }
+
+    private static void end(PlannedChange end, PublishedState state, SortedMap<String, PropertyChange> changes) {
+        String name = end.name();
+        String value = end.value();
+        Property now = state.find(name);
+        if (Objects.equals(value, now == null ? null : now.value())) {
+            changes.remove(name);
+        } else {
+            changes.put(name, new PropertyChange(name, now, value == null ? null
+                    : new Property(name, value, end.revision(), end.revision(), 1, end.by(), end.at(), end.comment())));
+        }
+    }
+
+    static Change done(Plan plan) {
+        return new Change(plan.stored(), null, Expectation.revision(plan.change().revision()));
+    }
+
+    /** That of the revision which makes {@code change}. */
+    static @Nullable String comment(PlannedChange change) {
+        String comment = change.comment();
+        if (change.kind() == Kind.BEGIN) {
+            return comment;
+        }
+        String end = comment == null ? "planned end" : "planned end of: " + comment;
+        return end.length() > WriteOptions.COMMENT_LENGTH_MAX ? comment : end;
+    }
+
+    static Expectation as(@Nullable Property property) {
+        return property == null ? Expectation.absent() : Expectation.revision(property.revision());
+    }
+
+    private static @Nullable Plan plan(PublishedState state, String name) {
+        return plansOf(state, name::equals).min(Comparator.comparing(it -> it.change().at())).orElse(null);
+    }
+
+    private static Stream<Plan> plansOf(PublishedState state, Predicate<String> names) {
+        return stored(state.properties()).filter(it -> names.test(nameOf(it.name()))).map(Plan::of)
+                .filter(it -> it != null && it.holds(state));
+    }
+
+    /**
+     * Whether a current or an earlier property is a plan that can only be read from
+     * {@link io.quarkiverse.raftconfig.raft.FeatureLevel#PLANS_OF_STATE} on.
+     */
+    public static boolean areOfState(PublishedState state) {
+        return Stream.concat(state.properties().keySet().stream(),
+                state.history().newestFirst().stream().flatMap(it -> it.changes().stream()).map(PropertyChange::name))
+                .anyMatch(Plan::isOfState);
+    }
+
+    static Stream<Plan> stored(PublishedState state) {
+        return stored(state.properties()).map(Plan::of).filter(Objects::nonNull);
+    }
+
+    private static Stream<Property> stored(NavigableMap<String, Property> properties) {
+        return below(Plan.PREFIXES, properties).stream();
+    }
+
+    private static List<Property> below(List<String> prefixes, NavigableMap<String, Property> properties) {
+        return !InternalNames.mayBeIn(properties) ? List.of()
+                : prefixes.stream().flatMap(it -> ConfigTable.below(it, properties).values().stream()).toList();
+    }
+}

@@ -1,0 +1,242 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+
+/**
+ * Changes that wait for the approval of a second person. As a {@link Plan}, they are stored as properties of a profile that no
+ * application has, all in one revision, which identifies the proposal.
+ *
+ * <pre>
+ * stored = "%proposal-" seal [ "-trial-" time ] [ "-at-" time ] [ "-until-" time ] [ "-remove" ] [ "--" profile ] "." name
+ * time   = 20261227T000000Z | a duration that begins with the approval, such as 10m
+ * seal   = the beginning of a SHA-256 of the author and the rest of all names
+ *
+ * %proposal-0123456789abcdef-until-10m.shop.discount-percent = 20
+ * </pre>
+ *
+ * A rollback or another write can bring back, change or remove single ones of these properties. Then the seal does not fit any
+ * more, and nobody can approve what is left: its author would be another one, or a part would be missing.
+ *
+ * @param changes in the order of {@code stored}; null removes a property. Secrets are as in the state that was read
+ * @param stored the names of the properties that store it
+ * @param isIntact whether the seal fits
+ */
+public record Proposal(long revision, String by, Instant at, @Nullable String comment, Options options, List<Change> changes,
+        List<String> stored, boolean isIntact) {
+
+    static final String PREFIX = "%proposal-";
+    private static final int SEAL_LENGTH = 16;
+    private static final Pattern STORED = Pattern.compile(PREFIX + "([0-9a-f]{" + SEAL_LENGTH + "})(?:-trial-(\\w+))?"
+            + "(?:-at-(\\w+))?(?:-until-(\\w+))?(-remove)?(?:--([\\w+-]+))?\\.(.+)", Pattern.DOTALL);
+    /** The value of a property that stores a removal. */
+    private static final String REMOVED = "removed";
+
+    /**
+     * How the changes are made after the approval. Each is null for none.
+     *
+     * @param trial how long instances try the values first, such as {@code 20s}
+     * @param begins a time such as {@code 2026-12-27T00:00:00Z}, or a duration such as {@code 10m}
+     * @param ends as {@code begins}
+     */
+    public record Options(@Nullable String trial, @Nullable String begins, @Nullable String ends) {
+
+        public static final Options NONE = new Options(null, null, null);
+
+        private static Options of(Matcher stored) {
+            return new Options(stored.group(2), shown(stored.group(3)), shown(stored.group(4)));
+        }
+
+        /** The reverse of {@link #stored}. */
+        private static @Nullable String shown(@Nullable String time) {
+            return time == null ? null
+                    : time.replaceAll("(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)Z", "$1-$2-$3T$4:$5:$6Z");
+        }
+
+        private String stored() {
+            return stored("-trial-", trial) + stored("-at-", begins) + stored("-until-", ends);
+        }
+
+        private static String stored(String option, @Nullable String time) {
+            return time == null ? "" : option + time.replaceAll("[:-]", "");
+        }
+    }
+
+    /** @param end the revision in which somebody has approved, rejected or withdrawn the proposal; its comment says which */
+    public record Ended(Proposal proposal, Revision end) {
+    }
+
+    /**
+     * What an approval would change.
+     *
+     * @param cancelled the plans that it removes
+     * @param planned those that it brings back, if it is a rollback
+     */
+    public record Difference(List<PropertyChange> changes, List<PlannedChange> cancelled, List<PlannedChange> planned) {
+    }
+
+    /** Whether a property with this name stores a part of a proposal. */
+    public static boolean isStored(String name) {
+        return name.startsWith(PREFIX) && STORED.matcher(name).matches();
+    }
+
+    /** Whether the names that store proposals begin with {@code prefix}. */
+    public static boolean areBelow(String prefix) {
+        return PREFIX.startsWith(prefix);
+    }
+
+    /** The name of the property that {@code name} proposes to change; {@code name} itself if it stores no proposal. */
+    public static String nameOf(String name) {
+        Matcher parts = STORED.matcher(name);
+        return name.startsWith(PREFIX) && parts.matches() ? Plan.nameIn(parts) : name;
+    }
+
+    /** What rules must check instead of {@code change}: the value of a stored removal only marks it. */
+    static Change checked(Change change) {
+        Matcher parts = STORED.matcher(change.name());
+        return change.name().startsWith(PREFIX) && parts.matches() && parts.group(5) != null
+                ? new Change(change.name(), null, change.expectation())
+                : change;
+    }
+
+    /**
+     * The write that proposes {@code write} instead of making it. It does not depend on the state, so a retry is the same
+     * write. What the changes expect becomes a condition.
+     *
+     * @param write by a named caller, without compares
+     */
+    public static Transaction proposing(Transaction write, Options options) {
+        List<String> names = write.changes().stream().map(it -> rest(it, options)).toList();
+        String start = PREFIX + seal(write.by(), names);
+        List<Change> stored = new ArrayList<>();
+        List<Compare> compares = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            Change change = write.changes().get(i);
+            stored.add(new Change(start + names.get(i), Objects.requireNonNullElse(change.value(), REMOVED),
+                    Expectation.none()));
+            if (!(change.expectation() instanceof Expectation.None)) {
+                compares.add(new Compare(change.name(), change.expectation()));
+            }
+        }
+        return write.with(stored, List.of()).comparing(compares, List.of());
+    }
+
+    /** What follows the seal. */
+    private static String rest(Change change, Options options) {
+        return options.stored() + (change.value() == null ? "-remove" : "") + Plan.ending(change.name());
+    }
+
+    private static String seal(String by, Collection<String> names) {
+        String sealed = by + "\n" + names.stream().sorted().collect(Collectors.joining("\n"));
+        return Fingerprint.sha256(sealed.getBytes(StandardCharsets.UTF_8)).substring(0, SEAL_LENGTH);
+    }
+
+    /** All proposals, the newest first. */
+    public static List<Proposal> in(PublishedState state) {
+        return in(state.page(PREFIX, null, Integer.MAX_VALUE));
+    }
+
+    /** The proposal that was made at {@code revision}; null if it is not there any more. */
+    public static @Nullable Proposal find(PublishedState state, long revision) {
+        return in(state).stream().filter(it -> it.revision == revision).findFirst().orElse(null);
+    }
+
+    /** The proposals in {@code properties}, the newest first. */
+    public static List<Proposal> in(Collection<Property> properties) {
+        SortedMap<Long, List<Property>> byRevision = new TreeMap<>(Comparator.reverseOrder());
+        properties.stream().filter(it -> isStored(it.name()))
+                .forEach(it -> byRevision.computeIfAbsent(it.revision(), revision -> new ArrayList<>()).add(it));
+        return byRevision.values().stream().map(Proposal::of).toList();
+    }
+
+    /** @param parts of one revision, at least one */
+    private static Proposal of(List<Property> parts) {
+        Property first = parts.get(0);
+        Options options = Options.NONE;
+        List<Change> changes = new ArrayList<>();
+        for (Property part : parts) {
+            Matcher name = STORED.matcher(part.name());
+            if (name.matches()) {
+                options = Options.of(name);
+                changes.add(new Change(Plan.nameIn(name), name.group(5) == null ? part.value() : null, Expectation.none()));
+            }
+        }
+        String start = PREFIX + seal(first.modifiedBy(),
+                parts.stream().map(it -> it.name().substring(PREFIX.length() + SEAL_LENGTH)).toList());
+        return new Proposal(first.revision(), first.modifiedBy(), first.modifiedAt(), first.comment(), options, changes,
+                parts.stream().map(Property::name).toList(), parts.stream().allMatch(it -> it.name().startsWith(start)));
+    }
+
+    /** Whether it can be approved: nobody has changed it or one of its properties since. */
+    public boolean holds(PublishedState state) {
+        return isIntact && changedSince(state).isEmpty();
+    }
+
+    /** Those of its {@link #names} that somebody has changed since it was made. */
+    List<String> changedSince(PublishedState state) {
+        Set<String> changed = state.history().changedAfter(revision);
+        return changes.stream().map(Change::name).filter(name -> {
+            Property now = state.find(name);
+            return changed.contains(name) || (now != null && now.revision() >= revision);
+        }).map(Plans::nameOf).distinct().toList();
+    }
+
+    Difference differenceFrom(PublishedState state) {
+        Difference found = new Difference(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        for (Change change : changes) {
+            String value = change.value();
+            Property now = state.find(change.name());
+            Property then = value == null ? null : new Property(change.name(), value, revision, revision, 1, by, at, comment);
+            Property either = then == null ? now : then;
+            PlannedChange plan = either == null ? null : Plans.of(either);
+            if (plan != null) {
+                (then == null ? found.cancelled : found.planned).add(plan);
+            } else if (either != null && !InternalNames.contain(change.name())) {
+                found.changes.add(new PropertyChange(change.name(), now, then));
+            }
+        }
+        return found;
+    }
+
+    /** Whether {@code caller} has made it. Some identity providers ignore upper case. */
+    public boolean isBy(String caller) {
+        return by.equalsIgnoreCase(caller);
+    }
+
+    /** The names of the properties that it changes. Removing a plan counts as a change of its property. */
+    public List<String> names() {
+        return changes.stream().map(it -> Plans.nameOf(it.name())).toList();
+    }
+
+    /** Removes it, if it is still there. */
+    public List<Change> removal() {
+        return stored.stream().map(it -> new Change(it, null, Expectation.revision(revision))).toList();
+    }
+
+    /** Without the values: they may be secret. */
+    @Override
+    public String toString() {
+        return "Proposal[" + revision + " by " + by + ", " + changes.size() + " changes]";
+    }
+}

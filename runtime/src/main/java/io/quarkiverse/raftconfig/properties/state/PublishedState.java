@@ -1,0 +1,286 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.RevisionCompacted;
+
+/**
+ * The state after a log entry, as it is stored: secrets may be encrypted, and plans and proposals are properties with
+ * {@link InternalNames}. Clients get a {@link VisibleState} of it. Immutable. An old one only needs memory for what has changed
+ * since.
+ */
+public final class PublishedState {
+    static final PublishedState EMPTY = new PublishedState(0, 0, 0, PropertyTable.EMPTY, KeyMemory.EMPTY, SessionMemory.EMPTY,
+            History.EMPTY, FormerClusters.NONE);
+
+    /** The estimated size of a property without its texts. Part of the format. */
+    private static final long OVERHEAD_BYTES = 64;
+
+    private final int repairs;
+    private final long lastApplied;
+    private final long timeMillis;
+    final PropertyTable table;
+    final KeyMemory keys;
+    final SessionMemory sessions;
+    private final History history;
+    private final FormerClusters formerClusters;
+    private volatile @Nullable VisibleState visible;
+
+    PublishedState(int repairs, long lastApplied, long timeMillis, PropertyTable table, KeyMemory keys, SessionMemory sessions,
+            History history, FormerClusters formerClusters) {
+        this.repairs = repairs;
+        this.lastApplied = lastApplied;
+        this.timeMillis = timeMillis;
+        this.table = table;
+        this.keys = keys;
+        this.sessions = sessions;
+        this.history = history;
+        this.formerClusters = formerClusters;
+    }
+
+    /**
+     * How often this node has replaced a wrong state since it started. In states with different numbers, the same revision may
+     * have other content.
+     */
+    public int repairs() {
+        return repairs;
+    }
+
+    /** The index of the last entry applied. */
+    public long lastApplied() {
+        return lastApplied;
+    }
+
+    /** The log's time at the last entry that had one, in ms since 1970. It never decreases. Expiry depends on it. */
+    public long timeMillis() {
+        return timeMillis;
+    }
+
+    public History history() {
+        return history;
+    }
+
+    /** Empty below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#FORMER_CLUSTERS}, and on followers. */
+    public FormerClusters formerClusters() {
+        return formerClusters;
+    }
+
+    public long revision() {
+        return table.revision();
+    }
+
+    /** The last revision that added or removed a name; 0 for none. If it is the same in two states, so are the names. */
+    public long namesRevision() {
+        return table.namesRevision();
+    }
+
+    /** The estimated memory of the properties: the sum of {@link #sizeBytes(Property)}. */
+    public long sizeBytes() {
+        return table.sizeBytes();
+    }
+
+    /** A digest of the properties: the sum of {@link StateHash#of(Property)} of all. */
+    public long propertiesHash() {
+        return table.hash();
+    }
+
+    /** Whether the properties had this {@link #propertiesHash} at {@code revision}. False if the history no longer shows it. */
+    public boolean had(long revision, long hash) {
+        if (revision > revision() || !history.reaches(revision)) {
+            return false;
+        }
+        long then = propertiesHash();
+        for (History.Span span : history.between(revision, revision()).values()) {
+            then += StateHash.of(span.before()) - StateHash.of(span.after());
+        }
+        return then == hash;
+    }
+
+    /** The index of the newest idempotency key in the state; 0 for none. */
+    public long newestKey() {
+        return keys.newestIndex();
+    }
+
+    /** The same state, after entries up to {@code index} that have not changed it. */
+    public PublishedState appliedUpTo(long index) {
+        return new PublishedState(repairs, index, timeMillis, table, keys, sessions, history, formerClusters);
+    }
+
+    /** The same state in the place of {@code wrong}, or of one from another cluster. */
+    PublishedState replacing(PublishedState wrong) {
+        return new PublishedState(wrong.repairs + 1, lastApplied, timeMillis, table, keys, sessions, history, formerClusters);
+    }
+
+    /**
+     * The same state for a follower. It needs no sessions, because it does not decide whether a write is a retry, and it gets
+     * the former clusters with each sign of life. It may be of a version that can't read them here.
+     */
+    PublishedState forFollower() {
+        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, SessionMemory.EMPTY, history,
+                FormerClusters.NONE);
+    }
+
+    PublishedState with(FormerClusters newFormerClusters) {
+        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history, newFormerClusters);
+    }
+
+    public Optional<Property> get(String name) {
+        return Optional.ofNullable(find(name));
+    }
+
+    /** As {@link #get}, but allocates nothing. */
+    public @Nullable Property find(String name) {
+        return table.byName().get(name);
+    }
+
+    public NavigableMap<String, Property> properties() {
+        return table.byName();
+    }
+
+    /**
+     * Whether {@code command} is a retry, by its session or its idempotency key. If it is the next command, it changes nothing
+     * and gets the stored outcome. A key counts if it has not expired at the time in the stamp.
+     */
+    public boolean remembers(StampedCommand command) {
+        return command instanceof InSession inSession ? sessions.isTooLateFor(inSession) : remembered(command) != null;
+    }
+
+    /**
+     * What became of the first command with an idempotency key.
+     *
+     * @param revision of the state after it, if it was a transaction that was applied; otherwise 0
+     * @param hasFailed whether a compare or an expectation did not hold
+     */
+    public record Earlier(long revision, boolean hasFailed) {
+    }
+
+    /** Null if the idempotency key of {@code command} is not remembered. */
+    public @Nullable Earlier earlierWith(StampedCommand command) {
+        RememberedResult remembered = remembered(command);
+        Memory memory = remembered == null ? null : remembered.memory();
+        return memory == null ? null
+                : memory instanceof Memory.Done done ? new Earlier(done.revision(), !done.succeeded())
+                        : new Earlier(0, memory instanceof Memory.Mismatched);
+    }
+
+    private @Nullable RememberedResult remembered(StampedCommand command) {
+        String key = command.idempotencyKey();
+        Transaction.Stamp stamp = command.stamp();
+        RememberedResult remembered = key == null ? null : keys.find(RememberedResult.Key.of(key), true);
+        return remembered == null || remembered.hasExpired(Math.max(timeMillis, stamp.atMillis()), stamp.keysAgeMillis())
+                ? null
+                : remembered;
+    }
+
+    /** The stored outcome for the retry of a write. Null if its key is not remembered, or was used for another write. */
+    public @Nullable Outcome answerTo(StampedCommand repetition) {
+        RememberedResult remembered = remembered(repetition);
+        Outcome answer = remembered == null ? null : remembered.answer(repetition, Fingerprint.of(repetition));
+        return answer instanceof Outcome.KeyReused ? null : answer;
+    }
+
+    /** Whether nothing was ever written, and no key is remembered: only then can a backup be restored. Part of the format. */
+    public boolean isFresh() {
+        return revision() == 0 && keys.size() == 0;
+    }
+
+    /**
+     * Whether a remembered write or a revision in the history shows another time than the log's. Versions before 0.2.0 can't
+     * read an image of such a state.
+     */
+    public boolean hasShownTimes() {
+        return keys.hasShownTimes() || sessions.hasShownTimes() || history.hasShownTimes();
+    }
+
+    /** Whether a current or an earlier value is encrypted. */
+    public boolean hasEncryptedValues() {
+        return properties().values().stream().anyMatch(it -> EncryptedValue.isEncrypted(it.value()))
+                || history.newestFirst().stream().anyMatch(ClearStates::hasEncrypted);
+    }
+
+    /** The same state with other properties and history, for instance with secrets in clear text. */
+    PublishedState reading(TreePMap<String, Property> properties, long namesRevision, History newHistory) {
+        var newTable = new PropertyTable(revision(), namesRevision, properties, sizeBytes(), propertiesHash());
+        return new PublishedState(repairs, lastApplied, timeMillis, newTable, keys, sessions, newHistory, formerClusters);
+    }
+
+    /** As clients see it. */
+    public VisibleState visible() {
+        VisibleState cached = visible;
+        if (cached == null) {
+            cached = new VisibleState(this);
+            visible = cached;
+        }
+        return cached;
+    }
+
+    /** As {@link ConfigTable#page}. */
+    public List<Property> page(String prefix, @Nullable String after, int limit) {
+        return new ConfigTable(revision(), properties()).page(prefix, after, limit);
+    }
+
+    /**
+     * The properties at {@code revision}, without internal names.
+     *
+     * @param revision at most that of this state
+     * @throws RevisionCompacted if the history no longer reaches back that far
+     */
+    public ConfigTable at(long revision) {
+        return InternalNames.without(revision, history.at(revision, table.byName()));
+    }
+
+    /**
+     * The state at {@code revision}, as if nothing had been written since.
+     *
+     * @throws RevisionCompacted as {@link #at}
+     */
+    public PublishedState asOf(long revision) {
+        PropertyTable then = PropertyTable.of(revision, revision, history.at(revision, table.byName()));
+        return new PublishedState(repairs, lastApplied, timeMillis, then, keys, sessions, history, formerClusters);
+    }
+
+    /**
+     * How {@code to} differs from {@code from} in the properties whose name begins with {@code prefix}, by name. A property
+     * with the same value in both is left out. {@code from} may be later than {@code to}.
+     *
+     * @throws RevisionCompacted if the history no longer reaches back to one of them
+     */
+    public List<PropertyChange> diff(long from, long to, String prefix) {
+        return history.diff(from, to, prefix, name -> false);
+    }
+
+    /**
+     * What a rollback to {@code to} changes in the properties whose name begins with {@code prefix}, and in their plans.
+     *
+     * @throws RevisionCompacted as {@link #diff}
+     */
+    public Collection<PropertyChange> back(long to, String prefix, PlannedTime.Clocks now) {
+        return Plans.back(this, to, prefix, now);
+    }
+
+    /** The estimated memory of a property, which counts towards the limit of the state; 0 for none. */
+    public static long sizeBytes(@Nullable Property property) {
+        return property == null ? 0
+                : sizeBytes(property.name(), property.value(), property.modifiedBy(), property.comment());
+    }
+
+    /** As {@link #sizeBytes(Property)}, before the property is written. Part of the format. */
+    public static long sizeBytes(String name, String value, String by, @Nullable String comment) {
+        return OVERHEAD_BYTES + TransactionCodec.utf8Length(name) + TransactionCodec.utf8Length(value)
+                + TransactionCodec.utf8Length(by) + TransactionCodec.utf8Length(comment);
+    }
+
+    /** Without values. */
+    @Override
+    public String toString() {
+        return "PublishedState[revision " + revision() + ", index " + lastApplied + "]";
+    }
+}

@@ -1,0 +1,119 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+import io.quarkiverse.raftconfig.Property;
+
+/** Collects the parts of a step of {@link StepWriter}, and applies it when it is complete. */
+public final class StepReader {
+    /** Far more than the limits of a store permit. */
+    private static final long BYTES_MAX = 1L << 30;
+
+    private final List<InputStream> parts = new ArrayList<>();
+    private long bytes;
+
+    /** @throws MalformedStateException if the step is too large */
+    public void add(byte[] part) {
+        bytes += part.length;
+        if (bytes > BYTES_MAX) {
+            throw new MalformedStateException("a step of more than " + BYTES_MAX + " bytes");
+        }
+        parts.add(new ByteArrayInputStream(part));
+    }
+
+    /**
+     * The state after the step, which is then complete. The next part begins another one.
+     * <p>
+     * A whole state in place of another one has a higher {@link PublishedState#repairs}. After a merged step the history is
+     * empty. So watches get a reset in both cases, and the application gets one event.
+     *
+     * @param before the state of the follower; null for none
+     * @throws MalformedStateException if the step does not begin there, or is malformed
+     */
+    public PublishedState apply(@Nullable PublishedState before) {
+        InputStream all = new SequenceInputStream(Collections.enumeration(List.copyOf(parts)));
+        parts.clear();
+        bytes = 0;
+        try {
+            return read(all, before);
+        } catch (IllegalArgumentException e) {
+            throw new MalformedStateException("not a step", e);
+        }
+    }
+
+    private static PublishedState read(InputStream all, @Nullable PublishedState before) {
+        StateReader in = new StateReader(all);
+        in.version("step", StepWriter.VERSION, StepWriter.VERSION);
+        int kind = in.u8();
+        if (kind == StepWriter.WHOLE) {
+            PublishedState whole = ImageCodec.read(all).state();
+            return before == null ? whole : whole.replacing(before);
+        } else if (before == null) {
+            throw new MalformedStateException("a step to a later state, without an earlier one");
+        }
+        PublishedState after = switch (kind) {
+            case StepWriter.REVISION -> revision(in, before);
+            case StepWriter.MERGED -> merged(in, before);
+            default -> throw new MalformedStateException("no such step: " + kind);
+        };
+        in.end();
+        return after;
+    }
+
+    private static PublishedState revision(StateReader in, PublishedState before) {
+        long revision = in.place();
+        if (revision != before.revision() + 1) {
+            throw new MalformedStateException("revision " + revision + " after revision " + before.revision());
+        }
+        long lastApplied = in.place();
+        long timeMillis = in.number();
+        long oldest = in.number();
+        String by = in.string();
+        long loggedAtMillis = in.number();
+        Edit edit = new Edit(before.table, by, in.number(), in.nullable());
+        for (int left = in.count(); left > 0; left--) {
+            edit.set(in.string(), in.nullable());
+        }
+        if (!edit.hasChanged()) {
+            throw new MalformedStateException("a revision that did nothing");
+        }
+        return after(before, lastApplied, timeMillis, edit.table(),
+                before.history().with(edit.revision(), loggedAtMillis).since(oldest), in);
+    }
+
+    private static PublishedState merged(StateReader in, PublishedState before) {
+        long revision = in.place();
+        if (revision <= before.revision()) {
+            throw new MalformedStateException("revision " + revision + " after revision " + before.revision());
+        }
+        long lastApplied = in.place();
+        long timeMillis = in.number();
+        long namesRevision = in.number();
+        TreePMap<String, Property> properties = before.table.byName();
+        for (int kind = in.u8(); kind != StepWriter.END; kind = in.u8()) {
+            if (kind == StepWriter.SET) {
+                Property property = OutcomeCodec.readProperty(in);
+                properties = properties.plus(property.name(), property);
+            } else {
+                properties = properties.minus(in.string());
+            }
+        }
+        return after(before, lastApplied, timeMillis, PropertyTable.of(revision, namesRevision, properties),
+                History.forgottenUpTo(revision), in);
+    }
+
+    /** Each step ends with the idempotency keys. */
+    private static PublishedState after(PublishedState before, long lastApplied, long timeMillis, PropertyTable table,
+            History history, StateReader in) {
+        return new PublishedState(before.repairs(), Math.max(lastApplied, before.lastApplied() + 1), timeMillis, table,
+                before.keys.followedBy(in), SessionMemory.EMPTY, history, FormerClusters.NONE);
+    }
+}

@@ -1,0 +1,214 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/**
+ * The room that is left in the store. Applying a command can't check the limits, because it reads no setting. So the leader
+ * checks here before it appends a write, and reserves room for it until it is applied.
+ * <p>
+ * The effect of a write is not known before: its conditions may fail, or its entry may be replaced. So each write claims the
+ * most by which it can enlarge the state, whatever happens to the writes before it. Not thread-safe.
+ */
+public final class StoreCapacity {
+
+    private final StoreLimits limits;
+    private final Map<String, InProgress> inProgress = new HashMap<>();
+    private long claimedProperties;
+    private long claimedBytes;
+
+    /** The writes in progress for one name. */
+    private static final class InProgress {
+        int changes;
+        int removals;
+        long leastPutBytes = Long.MAX_VALUE;
+        long mostPutBytes;
+
+        /** @param nowBytes of the property in the state; 0 if there is none */
+        long leastBytes(long nowBytes) {
+            return removals > 0 ? 0 : Math.min(nowBytes, leastPutBytes);
+        }
+    }
+
+    /** By how much one command may enlarge the state; never negative. */
+    public static final class Claim {
+        public static final Claim NONE = new Claim(0, 0);
+
+        private final long properties;
+        private final long bytes;
+        private final List<String> put = new ArrayList<>();
+        private final List<String> removed = new ArrayList<>();
+
+        private Claim(long properties, long bytes) {
+            this.properties = Math.max(0, properties);
+            this.bytes = Math.max(0, bytes);
+        }
+
+        /** Of one of two, and it is not known which. */
+        private static Claim larger(Claim one, Claim other) {
+            return new Claim(Math.max(one.properties, other.properties), Math.max(one.bytes, other.bytes));
+        }
+    }
+
+    public StoreCapacity(StoreLimits limits) {
+        this.limits = limits;
+    }
+
+    /**
+     * Why there is no room for {@code command}; null if there is, as for all that does not enlarge the state.
+     *
+     * @param state as applied
+     */
+    public @Nullable String refusal(Command command, PublishedState state) {
+        if (command instanceof InSession inSession) {
+            return refusal(inSession.write(), state);
+        }
+        // From the first part of a restore on: what can't be ended is not begun.
+        Claim claim = command instanceof RestorePart part ? new Claim(part.properties, part.stateBytes)
+                : growth(command, state);
+        if (claim.properties > 0 && state.properties().size() + claimedProperties + claim.properties > limits.properties()) {
+            return full("at most " + limits.properties() + " properties", "limits.properties");
+        } else if (claim.bytes > 0 && state.sizeBytes() + claimedBytes + claim.bytes > limits.bytes()) {
+            return full("at most " + limits.bytes() + " bytes", "limits.state-size");
+        }
+        return null;
+    }
+
+    /** Reserves room for {@code command}, even if there is not enough, until {@link #release}. */
+    public Claim claim(Command command, PublishedState state) {
+        if (command instanceof InSession inSession) {
+            return claim(inSession.write(), state);
+        }
+        Claim claim = growth(command, state);
+        claimedProperties += claim.properties;
+        claimedBytes += claim.bytes;
+        if (command instanceof StampedCommand stamped) {
+            ways(stamped, state).forEach(way -> claimNames(way, claim));
+        }
+        return claim;
+    }
+
+    private void claimNames(Map<String, Long> way, Claim claim) {
+        way.forEach((name, after) -> {
+            InProgress pending = inProgress.computeIfAbsent(name, same -> new InProgress());
+            pending.changes++;
+            pending.mostPutBytes = Math.max(pending.mostPutBytes, after);
+            if (after == 0) {
+                pending.removals++;
+                claim.removed.add(name);
+            } else {
+                pending.leastPutBytes = Math.min(pending.leastPutBytes, after);
+                claim.put.add(name);
+            }
+        });
+    }
+
+    /** To be called when the command was applied, or never will be. */
+    public void release(Claim claim) {
+        claimedProperties -= claim.properties;
+        claimedBytes -= claim.bytes;
+        claim.put.forEach(name -> release(name, 0));
+        claim.removed.forEach(name -> release(name, 1));
+    }
+
+    /** Whether no write is in progress. */
+    public boolean isUnclaimed() {
+        return inProgress.isEmpty() && claimedProperties == 0 && claimedBytes == 0;
+    }
+
+    private void release(String name, int removals) {
+        inProgress.computeIfPresent(name, (same, pending) -> {
+            pending.removals -= removals;
+            return --pending.changes == 0 ? null : pending;
+        });
+    }
+
+    private Claim growth(Command command, PublishedState state) {
+        if (command instanceof StampedCommand stamped) {
+            return ways(stamped, state).stream().map(way -> growth(way, stamped, state)).reduce(Claim.NONE, Claim::larger);
+        }
+        return command instanceof RestorePart part && part.isLast() ? new Claim(part.properties, part.stateBytes)
+                : Claim.NONE;
+    }
+
+    private Claim growth(Map<String, Long> way, StampedCommand command, PublishedState state) {
+        long properties = 0;
+        long bytes = 0;
+        for (var change : way.entrySet()) {
+            Property now = state.find(change.getKey());
+            long before = PublishedState.sizeBytes(now);
+            InProgress pending = inProgress.get(change.getKey());
+            long least = pending == null ? before : pending.leastBytes(before);
+            long after = change.getValue();
+            if (command instanceof Rollback && pending != null) {
+                // It leaves alone what has the right value by then.
+                after = Math.max(after, least);
+            }
+            properties += Long.signum(after) - Long.signum(least);
+            bytes += after - least;
+        }
+        return new Claim(properties, bytes);
+    }
+
+    /**
+     * The ways in which {@code command} may end: by name, the bytes of each property that it may change; 0 if it is removed.
+     */
+    private List<Map<String, Long>> ways(StampedCommand command, PublishedState state) {
+        if (command instanceof Transaction transaction) {
+            return List.of(way(transaction, transaction.changes()), way(transaction, transaction.otherwise()));
+        } else if (command instanceof Rollback rollback) {
+            return ways(rollback, state);
+        }
+        throw new AssertionError("unhandled command: " + command);
+    }
+
+    private static Map<String, Long> way(Transaction transaction, List<Change> changes) {
+        Map<String, Long> way = new HashMap<>();
+        for (Change change : changes) {
+            String value = change.value();
+            way.put(change.name(), value == null ? 0
+                    : PublishedState.sizeBytes(change.name(), value, transaction.by(), transaction.comment()));
+        }
+        return way;
+    }
+
+    /** It may change the names that differ now, and those with writes in progress. */
+    private List<Map<String, Long>> ways(Rollback rollback, PublishedState state) {
+        Map<String, Long> way = new HashMap<>();
+        Map<String, InProgress> written = new HashMap<>(inProgress);
+        written.keySet().removeIf(name -> !name.startsWith(rollback.prefix()));
+        if (rollback.toRevision() > state.revision()) {
+            // That revision is itself still in progress: any of its possible values counts.
+            int added = TransactionCodec.utf8Length(rollback.by()) + TransactionCodec.utf8Length(rollback.comment());
+            written.forEach((name, pending) -> way.put(name,
+                    added + Math.max(pending.mostPutBytes, PublishedState.sizeBytes(state.find(name)))));
+            Map<String, Long> removed = new HashMap<>(way);
+            removed.replaceAll((name, bytes) -> 0L);
+            return List.of(way, removed);
+        } else if (state.history().reaches(rollback.toRevision())) {
+            written.keySet().forEach(name -> way.put(name, bytesAfter(rollback, state.find(name))));
+            for (PropertyChange back : state.back(rollback.toRevision(), rollback.prefix(), Clocks.NOTHING_IS_OVER)) {
+                way.put(back.name(), bytesAfter(rollback, back.after()));
+            }
+        }
+        return List.of(way);
+    }
+
+    private static long bytesAfter(Rollback rollback, @Nullable Property then) {
+        return then == null ? 0 : PublishedState.sizeBytes(then.name(), then.value(), rollback.by(), rollback.comment());
+    }
+
+    private static String full(String what, String setting) {
+        return "the store is limited to " + what + " (quarkus.raft-config." + setting
+                + "), and this write would exceed that. Remove properties, or raise the limit on every node";
+    }
+}

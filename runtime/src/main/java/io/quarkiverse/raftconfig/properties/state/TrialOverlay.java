@@ -1,0 +1,97 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/**
+ * Values that the application of a node tries, though nobody has stored them: they hide the stored ones, as if they had been
+ * written last. As soon as somebody writes one of these properties, or another part of the same list or map, the application
+ * sees only stored values again. Thread-safe.
+ */
+public final class TrialOverlay {
+
+    /** Null until values are tried, so that reads cost nothing before. */
+    private volatile @Nullable SeenState seen;
+    private List<Change> tried = List.of();
+    /** The revision of the state to which the values apply. */
+    private long revision;
+    /** How often the tried values have changed. */
+    private int changes;
+
+    /**
+     * From now on, the application uses these values.
+     *
+     * @param values in clear text
+     * @param revision of the state to which they apply
+     */
+    public synchronized void begin(List<Change> values, long revision, ClearState stored) {
+        this.revision = revision;
+        change(List.copyOf(values), stored);
+    }
+
+    /** From now on, the application sees stored values. */
+    public synchronized void end(ClearState stored) {
+        if (!tried.isEmpty()) {
+            change(List.of(), stored);
+        }
+    }
+
+    private void change(List<Change> values, ClearState stored) {
+        tried = values;
+        changes++;
+        seen = see(stored);
+    }
+
+    /** What the application sees. The same object for the same state. */
+    public SeenState of(ClearState stored) {
+        SeenState last = seen;
+        if (last == null) {
+            return stored.seen();
+        }
+        return last.committed() == stored ? last : next(stored);
+    }
+
+    private synchronized SeenState next(ClearState stored) {
+        SeenState next = see(stored);
+        seen = next;
+        return next;
+    }
+
+    private SeenState see(ClearState stored) {
+        if (!tried.isEmpty() && isOvertaken(tried.stream().map(Change::name).toList(), revision, stored)) {
+            tried = List.of();
+            changes++;
+        }
+        // Each state of a trial has the same properties for its values, so that live values are not read again.
+        HypotheticalState untried = new HypotheticalState(InternalNames.persistent(stored.table().properties()), revision);
+        return new SeenState(stored, tried.isEmpty() ? null : untried.after(tried), changes);
+    }
+
+    /**
+     * Whether somebody has written one of these properties since {@code revision}, or another part of the same list or map. Any
+     * write counts if the history no longer shows what it has changed.
+     */
+    public static boolean isOvertaken(Collection<String> names, long revision, VisibleState now) {
+        if (now.revision() <= revision) {
+            return false;
+        } else if (!now.reaches(revision)) {
+            return true;
+        }
+        NavigableSet<String> roots = new TreeSet<>();
+        names.forEach(name -> roots.add(Name.of(name).root()));
+        return now.changedAfter(revision).stream().anyMatch(written -> isPart(written, roots));
+    }
+
+    private static boolean isPart(String written, NavigableSet<String> roots) {
+        String root = Name.of(written).root();
+        String below = roots.ceiling(root + ".");
+        return Name.of(root).beginnings().stream().anyMatch(roots::contains) || (below != null && below.startsWith(root + "."));
+    }
+}

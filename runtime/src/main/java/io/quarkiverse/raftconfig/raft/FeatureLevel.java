@@ -1,0 +1,40 @@
+package io.quarkiverse.raftconfig.raft;
+
+/**
+ * The formats and rules that a cluster uses, as a number that only rises. Every version reads all levels up to its newest
+ * and writes at the level of its cluster. So nodes of two versions work together, and an update can be rolled back. The
+ * level is part of the {@link Membership}: it rises only when every member can read the next one.
+ * <p>
+ * {@code docs/upgrades.md} lists what each level brings, and {@code docs/formats.md} the formats that depend on it.
+ */
+public final class FeatureLevel {
+    /** The level of version 0.1.0. A node that reports no level reads only this one. */
+    public static final int FIRST = 1;
+
+    /** The newest level that this version reads and writes. */
+    public static final int NEWEST = 6;
+
+    /** From this level on, a change contains the wall clock time of its leader, and expiry uses the log's time. */
+    public static final int SHOWN_TIMES = 2;
+
+    /** From this level on, a change contains the name of its caller. */
+    public static final int NAMED_CALLERS = 3;
+
+    /** From this level on, values may be encrypted. */
+    public static final int ENCRYPTED_VALUES = NAMED_CALLERS;
+
+    /** A node that reads this level also reads the trace of a forwarded write, whatever the level of its cluster. */
+    public static final int TRACED_WRITES = NAMED_CALLERS;
+
+    /** From this level on, the state names the clusters that its own has replaced. */
+    public static final int FORMER_CLUSTERS = 4;
+
+    /** From this level on, all nodes know proposals, so that none makes or changes one by a plain write. */
+    public static final int PROPOSALS = 5;
+
+    /** From this level on, the state keeps plans in step with their properties, and durations count by the log's time. */
+    public static final int PLANS_OF_STATE = 6;
+
+    private FeatureLevel() {
+    }
+}

@@ -1,0 +1,225 @@
+package io.quarkiverse.raftconfig.runtime.live;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.inject.spi.Bean;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.runtime.schema.Copy;
+import io.quarkiverse.raftconfig.runtime.schema.Keepers;
+import io.quarkiverse.raftconfig.runtime.source.Inputs;
+import io.quarkus.arc.ClientProxy;
+import io.quarkus.arc.InjectableBean;
+
+/**
+ * Notes what code has seen whose results last until a restart: the start of the application, and the code with {@link MayCopy}.
+ * Such code may keep the values of a mapping or bean that the setting {@code live} has made follow, so each of its calls
+ * becomes a {@link Copy}. Thread-safe.
+ */
+final class Copies {
+    /** Classes that only pass a call on. */
+    private static final Pattern PASSING = Pattern.compile(
+            "(java|jdk|io\\.smallrye\\.(config|common)|io\\.quarkus\\.arc|io\\.quarkiverse\\.raftconfig\\.runtime(?!\\.(platform|schema)))\\..*");
+    private static final ThreadLocal<@Nullable Copier> OF_THREAD = new ThreadLocal<>();
+
+    private final ConfigContext context;
+    /** How many threads run such code, and one for the start. Usually none does, and a call needs only this. */
+    private final AtomicInteger copiers = new AtomicInteger(1);
+    private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+    private volatile boolean isStarting = true;
+    /** Null before the first observer of the start: until then, the application has no threads of its own. */
+    private volatile @Nullable Thread starter;
+    /** Null until the beans have instances whose inputs are known. */
+    private volatile @Nullable RunningConfig config;
+
+    /**
+     * @param during the creation that was in progress when the code began. What a later one calls is that one's input
+     * @param creator null unless the code is the creation of a bean: then the class with which ArC creates it
+     * @param outer the code that has called this one
+     */
+    private record Copier(String place, @Nullable Creation during, @Nullable Class<?> creator, @Nullable Copier outer) {
+    }
+
+    /** @param prefix of the names that the call can return; empty for all that the bean has read */
+    private record Call(String place, InjectableBean<?> bean, String prefix) {
+    }
+
+    Copies(ConfigContext context) {
+        this.context = context;
+    }
+
+    /**
+     * Called by the thread of the start, before its first observer.
+     *
+     * @param allReads whether it counts as a copy too if such code reads the configuration itself
+     */
+    void startsOnThisThread(RunningConfig running, boolean allReads) {
+        starter = Thread.currentThread();
+        Map<String, String> lookedUp = running.keepers().placesOfUnknownLifetime();
+        running.reads().onRead(name -> {
+            String place = lookedUp.containsKey(name) ? lookedUp.get(name) : allReads && areMade() ? place() : null;
+            if (place != null && !running.keepers().hasRead(name) && !isCreatingProxy()) {
+                running.keepers().addRead(name, copy(place, name::equals, running.state().get().hypothetical(), running));
+            }
+        });
+    }
+
+    /** Hands over the calls so far, and from now on each new one. */
+    void begin(RunningConfig running) {
+        config = running;
+        calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, running)));
+    }
+
+    void startHasEnded() {
+        isStarting = false;
+        copiers.decrementAndGet();
+    }
+
+    /** Calls {@code code} on this thread. What it calls is a copy of {@code place}. */
+    <T extends @Nullable Object> T by(String place, Callable<T> code) throws Exception {
+        Copier outer = OF_THREAD.get();
+        enter(new Copier(place, context.creation(), null, outer));
+        try {
+            return code.call();
+        } finally {
+            enter(outer);
+        }
+    }
+
+    /** This thread begins to create {@code bean}. What it calls until {@link #creationEnds} is a copy of that bean. */
+    void creationBegins(Bean<?> bean) {
+        enter(new Copier(bean.getBeanClass().getName(), context.creation(), bean.getClass(), OF_THREAD.get()));
+    }
+
+    void creationEnds(Bean<?> bean) {
+        for (Copier copier = OF_THREAD.get(); copier != null; copier = copier.outer) {
+            if (copier.creator == bean.getClass()) {
+                enter(copier.outer);
+                return;
+            }
+        }
+    }
+
+    private void enter(@Nullable Copier next) {
+        boolean wasCopying = OF_THREAD.get() != null;
+        if (next == null) {
+            OF_THREAD.remove();
+        } else {
+            OF_THREAD.set(next);
+        }
+        copiers.addAndGet((next == null ? 0 : 1) - (wasCopying ? 1 : 0));
+    }
+
+    /** No interceptor is called if an injection fails, so such a creation is only known to have ended by the stack. */
+    private @Nullable Copier current() {
+        Copier copier = OF_THREAD.get();
+        while (copier != null && copier.creator != null && !isOnStack(copier.creator)) {
+            copier = copier.outer;
+        }
+        enter(copier);
+        return copier;
+    }
+
+    private static boolean isOnStack(Class<?> type) {
+        return stack().walk(frames -> frames.anyMatch(it -> it.getDeclaringClass() == type));
+    }
+
+    /** Whether this thread creates a bean that follows, and no code whose result lasts has begun since. */
+    boolean isInFollowingCreation() {
+        return context.creation() != null && place() == null;
+    }
+
+    /** False if no thread runs such code. */
+    boolean areMade() {
+        return copiers.get() > 0;
+    }
+
+    /** This thread is about to call the instance of {@code used}. */
+    void called(Creation used) {
+        // What a REST client returns is data of another service, and not a value of a property.
+        String place = used.isMadeLive && !Creation.isRestClient(used.bean) ? place() : null;
+        if (place == null) {
+            return;
+        }
+        Call call = new Call(place, used.bean, used.prefixes.isEmpty() ? "" : prefixOfCalledMethod(used.prefixes));
+        RunningConfig running = calls.add(call) ? config : null;
+        if (running != null) {
+            add(call, used, false, running);
+            // The names are held now, and a round may have replaced that instance meanwhile.
+            context.followSoon();
+        }
+    }
+
+    private @Nullable String place() {
+        Creation during = context.creation();
+        Copier current = current();
+        if (current != null && current.during == during) {
+            return current.place;
+        }
+        return during == null && isOfStart() ? caller() + " during the start" : null;
+    }
+
+    private boolean isOfStart() {
+        Thread thread = starter;
+        return isStarting && (thread == null || thread == Thread.currentThread());
+    }
+
+    private static String caller() {
+        return stack().walk(frames -> frames.filter(it -> !isOfProxy(it) && !PASSING.matcher(it.getClassName()).matches())
+                .map(it -> it.getClassName() + "#" + it.getMethodName() + "()").findFirst().orElse("a call"));
+    }
+
+    /** The scope is not asked for a method, but the proxy that asks it is on the stack. */
+    private static String prefixOfCalledMethod(Map<String, String> prefixes) {
+        return stack().walk(frames -> frames.dropWhile(it -> !isOfProxy(it)).takeWhile(Copies::isOfProxy)
+                .flatMap(it -> Stream.ofNullable(prefixes.get(it.getMethodName()))).findFirst().orElse(""));
+    }
+
+    /** A proxy runs the constructor of its bean, and never uses the result. That of a REST client creates its filters. */
+    private static boolean isCreatingProxy() {
+        return stack().walk(frames -> frames.anyMatch(it -> isOfProxy(it) && it.getMethodName().equals("<init>")));
+    }
+
+    private static StackWalker stack() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    }
+
+    private static boolean isOfProxy(StackWalker.StackFrame frame) {
+        return ClientProxy.class.isAssignableFrom(frame.getDeclaringClass());
+    }
+
+    /** @param isEarly whether the call went to an earlier instance, which had the values of the start */
+    private void add(Call call, Creation used, boolean isEarly, RunningConfig running) {
+        List<Inputs> inputs = madeFrom(used).flatMap(it -> Stream.ofNullable(it.inputs)).toList();
+        HypotheticalState seen = isEarly || used.inputs == null ? running.held().atStart() : used.inputs.state();
+        String place = Creation.isMapping(call.bean) ? call.place
+                : call.place + ", which has called " + Creation.describe(call.bean);
+        Keepers keepers = running.keepers();
+        keepers.addCall(copy(place, name -> Name.isBelow(call.prefix, name)
+                && inputs.stream().anyMatch(it -> it.include(name) || (it.lists(name) && keepers.mayBeElement(name))), seen,
+                running));
+    }
+
+    private static Stream<Creation> madeFrom(Creation creation) {
+        return Stream.concat(Stream.of(creation), creation.dependencies()
+                .filter(it -> it.isMadeLive && !Creation.isRestClient(it.bean)).flatMap(Copies::madeFrom));
+    }
+
+    private Copy copy(String place, Predicate<String> names, HypotheticalState seen, RunningConfig running) {
+        SeenState now = running.state().get();
+        // Other beans must not keep a tried value.
+        return new Copy(place, names, seen, now.hasTrial() ? now.committed().after(List.of()) : seen, isOfStart());
+    }
+}

@@ -1,0 +1,48 @@
+package io.quarkiverse.raftconfig.runtime.live;
+
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import jakarta.inject.Singleton;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.trial.Judge;
+
+/** Objects during a trial if a bean or a setting can't use the new values, or if a bean takes long to be created. */
+@Singleton
+public class LiveJudge implements Judge {
+    /** Less than the time that all judges together have for one look. */
+    private static final long WAIT_SECONDS = 2;
+
+    private final LiveUpdates updates;
+    private Set<Stale> usual = Set.of();
+
+    LiveJudge(LiveUpdates updates) {
+        this.updates = updates;
+    }
+
+    @Override
+    public @Nullable String problem(Phase phase) {
+        boolean isSlow = phase == Phase.TRYING
+                && updates.catchUp().handle((nothing, failure) -> false).completeOnTimeout(true, WAIT_SECONDS, TimeUnit.SECONDS)
+                        .join();
+        if (isSlow) {
+            return "is still creating " + ConfigContext.ofApplication().creating();
+        }
+        Set<Stale> stale = updates.failures();
+        if (phase != Phase.TRYING) {
+            usual = Set.copyOf(stale);
+        }
+        stale.removeAll(usual);
+        return stale.isEmpty() ? null
+                : "can't use the new values in "
+                        + stale.stream().map(Stale::toString).sorted().collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public String looksAt() {
+        return "beans and settings that follow changes";
+    }
+}

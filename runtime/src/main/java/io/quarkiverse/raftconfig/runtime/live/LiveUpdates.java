@@ -1,0 +1,271 @@
+package io.quarkiverse.raftconfig.runtime.live;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.inject.Any;
+import jakarta.inject.Singleton;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.runtime.source.LivePart;
+import io.quarkiverse.raftconfig.runtime.source.StalePlace;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.InjectableBean;
+import io.quarkus.arc.ManagedContext;
+
+/**
+ * Brings settings and {@link ConfigScoped} beans to the newest state. It has threads of its own, which exist only while there
+ * is work: if a bad timeout has used up the workers of the application, the change that corrects it must still arrive.
+ */
+@Singleton
+public class LiveUpdates implements LivePart {
+    private static final long THREAD_SECONDS = 5;
+    /** How long the start waits for beans that the application would have started without. */
+    private static final int START_SECONDS_MAX = 10;
+
+    private final ConfigContext context = ConfigContext.ofApplication();
+    private final List<FollowedSetting<?>> settings = new CopyOnWriteArrayList<>();
+    /** For the settings and for {@link #eachSecond}. A setting may block it briefly. */
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> thread("live", task));
+    /** For constructors and disposers, which may block. */
+    private final ExecutorService workers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, THREAD_SECONDS, TimeUnit.SECONDS,
+            new SynchronousQueue<>(), task -> thread("beans", task));
+    /** Guarded by this, like the next three. */
+    private boolean isFollowing;
+    private boolean isTicking;
+    /** Completed by the round that runs now. */
+    private @Nullable CompletableFuture<Void> running;
+    /** Completed by the round after it. */
+    private @Nullable CompletableFuture<Void> waiting;
+
+    LiveUpdates() {
+        timer.setKeepAliveTime(THREAD_SECONDS, TimeUnit.SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    private Thread thread(String name, Runnable task) {
+        Thread thread = new Thread(task, "raft-config-" + name);
+        thread.setDaemon(true);
+        thread.setContextClassLoader(config().application());
+        return thread;
+    }
+
+    private RunningConfig config() {
+        return Objects.requireNonNull(context.config());
+    }
+
+    /**
+     * Called before all other observers of the start.
+     *
+     * @param hasSetting whether the application has the setting {@code live}
+     */
+    public void startsOnThisThread(RunningConfig config, boolean hasSetting) {
+        context.copies().startsOnThisThread(config, hasSetting);
+    }
+
+    /**
+     * Called before the application's own observers of the start.
+     *
+     * @param allMappings whether each injected mapping follows, and not only those of {@link ConfigScoped} beans
+     */
+    public void begin(RunningConfig config, boolean allMappings) {
+        context.use(config, this::catchUp);
+        Arc.container().select(LiveExtension.class)
+                .forEach(part -> part.start().forEach(it -> settings.add(new FollowedSetting<>(it))));
+        followSettings();
+        // Replaces what was created before the configuration was complete.
+        inRequest(() -> context.follow(null));
+        beans(it -> allMappings && Creation.isMapping(it) && Creation.isMadeLive(it)).forEach(context::createFirst);
+        context.copies().begin(config);
+    }
+
+    /**
+     * Creates all other beans. Called after the application's own observers of the start, on which a constructor may rely.
+     *
+     * @param all false to leave the beans without the annotation to their first callers
+     * @throws RuntimeException if a bean with the annotation can't be created
+     */
+    public void complete(boolean all) {
+        context.copies().startHasEnded();
+        inRequest(() -> beans(Creation::isAnnotated).forEach(context::require));
+        synchronized (this) {
+            isFollowing = true;
+        }
+        List<InjectableBean<?>> others = beans(it -> all && !Creation.isMapping(it) && !Creation.isAnnotated(it));
+        CompletableFuture.runAsync(() -> inRequest(() -> others.forEach(context::createFirst)), workers)
+                .thenCompose(created -> catchUp()).completeOnTimeout(null, START_SECONDS_MAX, TimeUnit.SECONDS).join();
+    }
+
+    private List<InjectableBean<?>> beans(Predicate<InjectableBean<?>> which) {
+        return Arc.container().beanManager().getBeans(Object.class, Any.Literal.INSTANCE).stream()
+                .filter(it -> it.getScope() == ConfigScoped.class).<InjectableBean<?>> map(it -> (InjectableBean<?>) it)
+                .filter(it -> !it.isSuppressed() && !context.staying().has(it) && which.test(it)).toList();
+    }
+
+    /** A bean of another scope is usually created during a request, so its constructor may need one. */
+    private static void inRequest(Runnable work) {
+        ManagedContext request = Arc.container().requestContext();
+        if (request.isActive()) {
+            work.run();
+            return;
+        }
+        request.activate();
+        try {
+            work.run();
+        } finally {
+            request.terminate();
+        }
+    }
+
+    /** Completes when everything has followed the state that is the newest now, or has failed to. Never blocks. */
+    public synchronized CompletableFuture<Void> catchUp() {
+        if (!isFollowing) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> beans = waiting == null ? new CompletableFuture<>() : waiting;
+        waiting = beans;
+        if (running == null) {
+            beginRound();
+        }
+        return settings.isEmpty() ? beans
+                : CompletableFuture.allOf(beans, CompletableFuture.runAsync(this::followSettings, timer));
+    }
+
+    private void followSettings() {
+        SeenState state = config().newest();
+        settings.forEach(it -> it.follow(config(), state));
+    }
+
+    private synchronized void beginRound() {
+        running = waiting;
+        waiting = null;
+        if (running != null) {
+            inBackground(() -> runRound(null));
+        }
+        keepTicking();
+    }
+
+    private void runRound(@Nullable Round begun) {
+        AtomicBoolean hasEnded = new AtomicBoolean(true);
+        try {
+            inRequest(() -> hasEnded.set(context.follow(begun)));
+        } finally {
+            if (hasEnded.get()) {
+                endRound().complete(null);
+            }
+        }
+    }
+
+    private synchronized CompletableFuture<Void> endRound() {
+        CompletableFuture<Void> ended = Objects.requireNonNull(running);
+        beginRound();
+        return ended;
+    }
+
+    private synchronized void inBackground(Runnable work) {
+        if (isFollowing) {
+            workers.execute(work);
+        }
+    }
+
+    private synchronized void keepTicking() {
+        if (isFollowing && !isTicking && (running != null || context.hasWork())) {
+            isTicking = true;
+            var unused = timer.schedule(this::tick, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    private void tick() {
+        try {
+            eachSecond();
+        } finally {
+            synchronized (this) {
+                isTicking = false;
+                keepTicking();
+            }
+        }
+    }
+
+    /** Ends creations that hang, repeats those that have failed, and destroys replaced instances. Tests skip time with it. */
+    public void eachSecond() {
+        Round continued = context.giveUpSlowRound();
+        if (continued != null) {
+            inBackground(() -> runRound(continued));
+        }
+        if (context.countDownToRetries()) {
+            var unused = catchUp();
+        }
+        destroyUnused();
+    }
+
+    /** After {@link #stop}, they stay for {@link #destroyBeans}. */
+    private synchronized void destroyUnused() {
+        List<Creation> unused = isFollowing ? context.takeUnused() : List.of();
+        if (!unused.isEmpty()) {
+            workers.execute(() -> unused.forEach(Creation::destroy));
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> follow(SeenState state) {
+        return catchUp();
+    }
+
+    @Override
+    public boolean follows(String name) {
+        return Stream.concat(context.inputs(it -> true), settings.stream().flatMap(it -> Stream.ofNullable(it.inputs())))
+                .anyMatch(it -> it.include(name));
+    }
+
+    @Override
+    public boolean asksFor(String name) {
+        return context.inputs(it -> !it.isMadeLive).anyMatch(it -> it.include(name));
+    }
+
+    @Override
+    public Stream<StalePlace> stale() {
+        SeenState state = config().state().get();
+        return Stream.concat(context.stalePlaces(state),
+                settings.stream().flatMap(it -> Stream.ofNullable(it.stalePlace(state))));
+    }
+
+    @Override
+    public boolean needsThisThread() {
+        return context.creation() != null;
+    }
+
+    Set<Stale> failures() {
+        return Stream.concat(context.stale(), settings.stream().flatMap(it -> Stream.ofNullable(it.stale())))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** From now on, nothing changes. */
+    public synchronized void stop() {
+        isFollowing = false;
+        timer.shutdown();
+        workers.shutdown();
+        Stream.of(running, waiting).filter(Objects::nonNull).forEach(it -> it.complete(null));
+    }
+
+    public void destroyBeans() {
+        stop();
+        context.destroy();
+    }
+}

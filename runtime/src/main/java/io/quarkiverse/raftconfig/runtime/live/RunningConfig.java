@@ -1,0 +1,61 @@
+package io.quarkiverse.raftconfig.runtime.live;
+
+import java.lang.reflect.Member;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.runtime.schema.HeldValues;
+import io.quarkiverse.raftconfig.runtime.schema.Keepers;
+import io.quarkiverse.raftconfig.runtime.source.Inputs;
+import io.quarkiverse.raftconfig.runtime.source.LiveValues;
+import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
+import io.smallrye.config.SmallRyeConfig;
+
+/**
+ * The complete configuration of an application that has a node.
+ *
+ * @param state what {@code source} shows
+ * @param application loads the application's classes
+ */
+public record RunningConfig(RaftConfigSource source, Supplier<SeenState> state, LiveValues values, SeenReads reads,
+        Keepers keepers, HeldValues held, ClassLoader application) {
+    /** @param isMadeLive whether the work follows only because of the setting {@code live}, and so gets the held values */
+    Inputs newInputs(boolean isMadeLive) {
+        return new Inputs(source, isMadeLive ? held::in : newest -> newest);
+    }
+
+    /** A new instance of a mapping, for {@code creation}. */
+    Object mapped(Class<?> type, String prefix, Creation creation) {
+        Set<String> names = heldNames(creation);
+        return names == null ? values.mapped(type, prefix) : values.mapped(type, prefix, names);
+    }
+
+    /** See {@link ConfigContext#heldConfig}. */
+    @Nullable
+    SmallRyeConfig heldConfig(Member into, @Nullable Creation creation) {
+        if (held.lastsIn(into, creation != null)) {
+            return held.in(state.get()) instanceof HypotheticalState kept ? values.configWith(held.namesIn(kept), kept) : null;
+        }
+        Set<String> names = creation == null ? null : heldNames(creation);
+        return names == null ? null : values.configWith(names, null);
+    }
+
+    /** A creation sees the held values, but the names of the newest state. Null if these are right for it. */
+    private @Nullable Set<String> heldNames(Creation creation) {
+        return creation.isMadeLive && creation.inputs != null && held.in(state.get()) instanceof HypotheticalState
+                ? held.namesIn(creation.inputs.state())
+                : null;
+    }
+
+    /** The newest state. The configuration has cached its names, or those of a later one. */
+    SeenState newest() {
+        SeenState now = state.get();
+        values.refreshNames(now);
+        return now;
+    }
+}

@@ -1,0 +1,47 @@
+package io.quarkiverse.raftconfig.runtime.live;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.runtime.source.StalePlace;
+
+/** A bean or setting that can't use the present values. It stays the same object as long as the same values fail. */
+final class Stale {
+    private final String owner;
+    private final String reason;
+
+    /** @param reason without the value of a property */
+    Stale(String owner, String reason) {
+        this.owner = owner;
+        this.reason = reason;
+    }
+
+    /** The class of the cause, and where it was thrown. Its message may contain a secret. */
+    static String reason(Throwable failure) {
+        Throwable cause = failure;
+        Set<Throwable> seen = new HashSet<>();
+        while (seen.add(cause) && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        // The JDK's classes have a module: "at Integer.parseInt" would not help.
+        return cause.getClass().getName() + Stream.of(cause.getStackTrace()).filter(it -> it.getModuleName() == null)
+                .findFirst().map(it -> " at " + it).orElse("");
+    }
+
+    /** @param rejected the names whose present values it does not use */
+    StalePlace place(Set<String> rejected) {
+        return new StalePlace(owner, reason, null, rejected);
+    }
+
+    void log(SeenState state) {
+        RaftConfigLog.LOG.notFollowed(owner, state.revision(), reason);
+    }
+
+    @Override
+    public String toString() {
+        return owner + " (" + reason + ")";
+    }
+}

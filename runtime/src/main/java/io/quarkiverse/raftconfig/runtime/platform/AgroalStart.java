@@ -1,0 +1,33 @@
+package io.quarkiverse.raftconfig.runtime.platform;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.agroal.api.configuration.supplier.AgroalConnectionPoolConfigurationSupplier;
+import io.quarkiverse.raftconfig.runtime.schema.ExtensionStart;
+import io.quarkus.agroal.runtime.DataSourceJdbcRuntimeConfig;
+import io.quarkus.agroal.runtime.DataSourcesJdbcRuntimeConfig;
+
+/** Gives the sizes and timeouts of each data source to Agroal, which validates them. No pool is created. */
+public class AgroalStart implements ExtensionStart {
+
+    static final String EXPECTED = "a max-size of at least 1, a min-size from 0 to the max-size, and timeouts from 0 to 290 years";
+
+    @Override
+    public List<MappingRule<?>> rules() {
+        return List.of(new MappingRule<>(DataSourcesJdbcRuntimeConfig.class, EXPECTED,
+                all -> all.dataSources().values().forEach(it -> validate(it.jdbc()))));
+    }
+
+    private static void validate(DataSourceJdbcRuntimeConfig jdbc) {
+        AgroalConnectionPoolConfigurationSupplier pool = new AgroalConnectionPoolConfigurationSupplier()
+                .minSize(jdbc.minSize()).maxSize(jdbc.maxSize()).validationTimeout(jdbc.backgroundValidationInterval())
+                .reapTimeout(jdbc.idleRemovalInterval());
+        // For each connection, Agroal converts it to nanoseconds, which may overflow.
+        jdbc.acquisitionTimeout().map(it -> Duration.ofNanos(it.toNanos())).ifPresent(pool::acquisitionTimeout);
+        jdbc.foregroundValidationInterval().ifPresent(pool::idleValidationTimeout);
+        jdbc.leakDetectionInterval().ifPresent(pool::leakTimeout);
+        jdbc.maxLifetime().ifPresent(pool::maxLifetime);
+        pool.get();
+    }
+}

@@ -1,0 +1,82 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/** The names that the application reads and that a write concerns, each with the written name that is the cause. */
+final class AffectedNames {
+
+    private final NavigableMap<String, String> written = new TreeMap<>();
+    private final Set<String> indirect = new TreeSet<>();
+    private final Set<String> removed = new HashSet<>();
+    private final Set<String> revealed = new TreeSet<>();
+
+    AffectedNames(List<Change> changes, Readers readers) {
+        for (Change change : changes) {
+            String name = Name.of(change.name()).withoutProfile();
+            written.put(name, change.name());
+            for (String reader : readers.of(name)) {
+                written.putIfAbsent(reader, change.name());
+                indirect.add(reader);
+            }
+            if (change.value() == null) {
+                removed.add(name);
+                if (!name.equals(change.name())) {
+                    // The application now gets the shared value, which it may never have checked.
+                    revealed.add(name);
+                }
+            }
+        }
+        // A removal reveals what the stored value has hidden.
+        removed.stream().filter(it -> !readers.inputs(it).all().isEmpty()).forEach(indirect::add);
+    }
+
+    Set<String> names() {
+        return written.keySet();
+    }
+
+    /** Those that get their values from other names: by an expression, or by an interceptor. They may have wildcards. */
+    Set<String> indirect() {
+        return indirect;
+    }
+
+    /** Those whose value for a profile is removed. */
+    Set<String> revealed() {
+        return revealed;
+    }
+
+    Stream<String> below(String prefix) {
+        return written.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream().filter(it -> Name.isBelow(prefix, it));
+    }
+
+    boolean areIndirectBelow(String prefix) {
+        return below(prefix).anyMatch(indirect::contains);
+    }
+
+    /** Whether an injection point may fail though each written value fits its type. */
+    boolean concern(Declaration point) {
+        return (point.required() && removed.contains(point.name()))
+                || (point.type().hasSeveral() && below(point.name()).anyMatch(it -> !it.equals(point.name())));
+    }
+
+    /** A violation of the written name that is the cause for {@code read}. */
+    Violation violation(String read, String message) {
+        return new Violation(PropertyName.printable(written.getOrDefault(read, read)), message);
+    }
+
+    /** Whether the write has {@code name} itself, for any profile. */
+    boolean isWritten(String name) {
+        String cause = written.get(name);
+        return cause != null && Name.of(cause).withoutProfile().equals(name);
+    }
+}

@@ -1,0 +1,18 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.util.function.Predicate;
+
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+
+/**
+ * Code whose results last has seen values that follow changes, so it may keep them: for instance a producer that has called a
+ * mapping.
+ *
+ * @param place that code, for people
+ * @param names true for the names that it has seen, without profiles
+ * @param seen the state whose values it has seen
+ * @param stored the same, or the stored state of that time if it has seen values of a trial
+ * @param isOfStart whether the start has made it. Other instances may not have a later one
+ */
+public record Copy(String place, Predicate<String> names, HypotheticalState seen, HypotheticalState stored, boolean isOfStart) {
+}

@@ -1,0 +1,133 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+import jakarta.validation.Validator;
+
+import org.eclipse.microprofile.config.spi.Converter;
+
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.Typos;
+import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
+import io.smallrye.config.SmallRyeConfig;
+
+/**
+ * Checks before a write whether the application could use a value: it must be valid at each place that declares its name.
+ * {@code write.WriteValidator} rejects the write if not. Messages never contain the value. Thread-safe.
+ */
+public final class DeclaredValues {
+    private static final String VALIDATE_UNKNOWN = SmallRyeConfig.SMALLRYE_CONFIG_MAPPING_VALIDATE_UNKNOWN;
+
+    private final Schema schema;
+    private final Conversion conversion;
+    private final Constraints constraints;
+    private final AllowedValues allowed;
+    private final ConfigRecipe recipe;
+    private final boolean validatesUnknown;
+    private final Map<Declaration, Optional<Converter<?>>> converters = new ConcurrentHashMap<>();
+
+    /**
+     * @param config of the application: with its converters
+     * @param recipe by which it was built
+     * @param validator of the application
+     * @param application loads the application's classes
+     */
+    public DeclaredValues(Schema schema, SmallRyeConfig config, ConfigRecipe recipe, Validator validator,
+            ClassLoader application) {
+        this.schema = schema;
+        this.conversion = new Conversion(config, application);
+        this.constraints = new Constraints(validator, application);
+        this.allowed = new AllowedValues(application);
+        this.recipe = recipe;
+        this.validatesUnknown = validatesUnknown(config);
+    }
+
+    /** A default value is ignored: reading a {@code @ConfigProperties} class sets one, but too late for mappings. */
+    private static boolean validatesUnknown(SmallRyeConfig config) {
+        return config.getConfigValue(VALIDATE_UNKNOWN).getConfigSourceOrdinal() == Integer.MIN_VALUE
+                || config.getOptionalValue(VALIDATE_UNKNOWN, Boolean.class).orElse(true);
+    }
+
+    /**
+     * What is wrong with {@code value}, the class that declares the property, and what is allowed; empty if the value is valid.
+     */
+    public List<String> problems(String name, String value) {
+        List<String> problems = new ArrayList<>(problemsOfName(name));
+        problems.addAll(problemsWhereDeclared(name, value));
+        return problems;
+    }
+
+    /** Empty unless {@code name} is below the prefix of a mapping that does not have it. */
+    public List<String> problemsOfName(String name) {
+        return validatesUnknown && !recipe.ignores(name)
+                ? schema.notMappedBy(name).stream().map(it -> unmapped(name, it)).toList()
+                : List.of();
+    }
+
+    /**
+     * As {@link #problems}, if another application writes the value: names that nothing here declares are its own affair, and
+     * hidden from this application.
+     */
+    public List<String> problemsWhereDeclared(String name, String value) {
+        return schema.declarationsOf(name).stream().flatMap(it -> problems(it, value).stream()).distinct().toList();
+    }
+
+    /** Whether the start fails with a name below a mapping that no mapping reads. */
+    boolean validatesUnknown() {
+        return validatesUnknown;
+    }
+
+    /** A description of the allowed values. */
+    public String allowed(Declaration declaration) {
+        return allowed.of(declaration);
+    }
+
+    /** All allowed values, if there are only a few: those of an enum, or true and false. Otherwise empty. */
+    public List<String> values(Declaration declaration) {
+        return allowed.values(declaration);
+    }
+
+    private String unmapped(String name, MappingRoot root) {
+        String nearest = Typos.nearest(Name.of(name).withoutProfile(), schema.declarations().stream().map(Declaration::name),
+                it -> true);
+        return "is not one of the properties below " + root.prefix() + " that " + root.declaredIn() + " maps"
+                + (nearest == null ? "" : " (did you mean " + nearest + "?)") + "; "
+                + VALIDATE_UNKNOWN + "=false in the application permits it";
+    }
+
+    private List<String> problems(Declaration declaration, String value) {
+        Converter<?> converter;
+        try {
+            converter = converters.computeIfAbsent(declaration, it -> Optional.ofNullable(conversion.of(it))).orElse(null);
+        } catch (TypeNotPresentException e) {
+            return List.of("can't be checked: the application can't load " + e.typeName() + ", which "
+                    + declaration.declaredBy() + " declares. In a native executable, add it to @RegisterForReflection");
+        }
+        if (converter == null) {
+            return List.of();
+        }
+        Object converted;
+        try {
+            converted = converter.convert(value);
+        } catch (InvalidValue e) {
+            return List.of(String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            // A converter of the application may throw any exception, and its message may contain the value.
+            return List.of("must be " + allowed(declaration) + declares(declaration));
+        }
+        if (converted == null) {
+            return declaration.optional() ? List.of()
+                    : List.of("must not be empty, but " + allowed(declaration) + declares(declaration));
+        }
+        return constraints.broken(declaration, converted).stream()
+                .map(it -> it + ": declared by " + declaration.declaredBy()).toList();
+    }
+
+    private static String declares(Declaration declaration) {
+        return ": " + declaration.declaredBy() + " declares " + declaration.type();
+    }
+}

@@ -1,0 +1,33 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.smallrye.config.ConfigValue;
+
+/** A declared property that gets its value from a written name must have a valid one. */
+record ReaderCheck(String reader, AffectedNames affected, References.Inputs inputs, Schema schema, DeclaredValues values,
+        HypotheticalConfig config) implements StartupCheck {
+
+    @Override
+    public boolean combinesValues() {
+        return inputs.areCombined();
+    }
+
+    @Override
+    public List<Violation> problems(HypotheticalState state, boolean quick) {
+        ConfigValue value = config.showing(state, () -> config.value(reader));
+        if (value.hasProblems()) {
+            // The default of an injection point does not replace an expression that refers to nothing.
+            return schema.declarationsOf(reader).stream().filter(it -> !it.mapped() && !it.optional())
+                    .map(it -> StartupCheck.missing(reader, it.declaredBy(), "")).toList();
+        }
+        List<String> problems = value.getValue() == null ? List.of() : values.problemsWhereDeclared(reader, value.getValue());
+        String shown = PropertyName.printable(reader);
+        return problems.stream().map(it -> affected.violation(reader, (inputs.referenced().isEmpty()
+                ? "changes the value of " + shown
+                : "changes what the expression of " + shown + " gives") + ", and that " + it)).toList();
+    }
+}

@@ -1,0 +1,196 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
+import io.smallrye.config.SmallRyeConfig;
+
+/**
+ * For a stored name, what else reads it: other properties, through expressions, fallbacks and relocations, and steps of
+ * extensions. This is recorded, see {@link References}. Only {@link #refresh} may block. Thread-safe.
+ */
+public final class Readers {
+
+    private final Schema schema;
+    private final SmallRyeConfig config;
+    private final RaftConfigSource source;
+    private final SeenReads seen;
+    private final Supplier<List<ExtensionStart>> extensions;
+
+    /** Only of properties that have any. */
+    private final Map<String, References.Inputs> inputs = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> byInput = new ConcurrentHashMap<>();
+    private final List<GlobReader> ofGlobs = new CopyOnWriteArrayList<>();
+    private volatile List<RecordedStep> steps = List.of();
+    private volatile List<ExtensionStart.MappingRule<?>> rules = List.of();
+    private boolean hasDeclared;
+    private volatile boolean isRefreshing;
+    private volatile boolean hasExtensions;
+
+    private record GlobReader(Predicate<String> reads, String reader) {
+    }
+
+    /**
+     * @param inputs the names that it may read
+     * @param classNames those of them that it reads as classes
+     * @param hidden the stored names that would give these a value
+     */
+    record RecordedStep(ExtensionStart.Step step, Set<String> inputs, Set<String> classNames, Set<String> hidden) {
+    }
+
+    /** @param source that the application's {@code config} has */
+    public Readers(Schema schema, SmallRyeConfig config, RaftConfigSource source, SeenReads seen,
+            Supplier<List<ExtensionStart>> extensions) {
+        this.schema = schema;
+        this.config = config;
+        this.source = source;
+        this.seen = seen;
+        this.extensions = extensions;
+    }
+
+    /** An extension may not have had its steps at an earlier {@link #refresh}. */
+    void startHasEnded() {
+        hasExtensions = false;
+    }
+
+    /**
+     * Records the inputs of what the application has read since the last call.
+     *
+     * @param found gets each property that has inputs, when it is new or is read more often
+     */
+    void refresh(BiConsumer<String, Set<String>> found) {
+        if (!areCurrent()) {
+            synchronized (this) {
+                isRefreshing = true;
+                try {
+                    record(found);
+                } finally {
+                    isRefreshing = false;
+                }
+            }
+        }
+    }
+
+    /** Whether {@link #refresh} has nothing to do. */
+    boolean areCurrent() {
+        return hasExtensions && !seen.hasPending() && !isRefreshing;
+    }
+
+    private void record(BiConsumer<String, Set<String>> found) {
+        if (!hasDeclared) {
+            declared().forEach(this::add);
+            hasDeclared = true;
+        }
+        if (!hasExtensions) {
+            List<ExtensionStart> all = extensions.get();
+            hasExtensions = true;
+            record(all);
+        }
+        for (String name = seen.pollPending(); name != null; name = seen.pollPending()) {
+            References.Inputs inputs = add(name);
+            if (!inputs.all().isEmpty()) {
+                found.accept(name, inputs.all());
+            }
+        }
+    }
+
+    private void record(List<ExtensionStart> all) {
+        List<RecordedStep> foundSteps = new ArrayList<>();
+        List<ExtensionStart.MappingRule<?>> foundRules = new ArrayList<>();
+        for (ExtensionStart extension : all) {
+            try {
+                foundRules.addAll(extension.rules());
+                extension.steps().forEach(it -> foundSteps.add(recorded(it)));
+            } catch (RuntimeException | LinkageError e) {
+                // Its message may contain a value.
+                RaftConfigLog.LOG.extensionNotChecked(extension.getClass().getName(), e.getClass().getName());
+            }
+        }
+        steps = List.copyOf(foundSteps);
+        rules = List.copyOf(foundRules);
+    }
+
+    /** With wildcards, too: an interceptor that moves a prefix answers with a glob. */
+    private Set<String> declared() {
+        Set<String> names = new HashSet<>();
+        config.getPropertyNames().forEach(names::add);
+        names.removeIf(it -> Name.of(it).profile() != null || !schema.isRead(it));
+        schema.declarations().forEach(it -> names.add(it.name()));
+        schema.mappings().forEach(it -> names.add(it.prefix().isEmpty() ? "*" : it.prefix() + ".*"));
+        return names;
+    }
+
+    private References.Inputs add(String reader) {
+        References.Inputs known = inputs.get(reader);
+        if (known != null) {
+            return known;
+        }
+        References.Inputs found = References.inputs(reader, config, source, schema);
+        if (!found.all().isEmpty()) {
+            inputs.put(reader, found);
+        }
+        for (String input : found.all()) {
+            if (input.contains("*")) {
+                ofGlobs.add(new GlobReader(NameRules.matching(List.of(input)), reader));
+            } else {
+                byInput.computeIfAbsent(input, it -> new ConcurrentSkipListSet<>()).add(reader);
+            }
+        }
+        return found;
+    }
+
+    /** Without stored values it asks for most names, but may fail before it has asked for all. */
+    private RecordedStep recorded(ExtensionStart.Step step) {
+        Set<String> read = new HashSet<>(source.lookups(step.work()));
+        read.addAll(source.without(() -> source.lookups(step.work())));
+        Set<String> classNames = read.stream().filter(step.classNames()).collect(Collectors.toSet());
+        Set<String> hidden = new HashSet<>(classNames);
+        classNames.forEach(it -> hidden.addAll(References.inputs(it, config, source, schema).all()));
+        return new RecordedStep(step, read, classNames, hidden);
+    }
+
+    /**
+     * The other properties whose values may depend on {@code name}. A declared one may have wildcards.
+     *
+     * @param name without a profile
+     */
+    Set<String> of(String name) {
+        Set<String> readers = byInput.getOrDefault(name, Set.of());
+        if (ofGlobs.isEmpty()) {
+            return readers;
+        }
+        Set<String> all = new TreeSet<>(readers);
+        ofGlobs.stream().filter(it -> it.reads.test(name) && !it.reader.equals(name)).forEach(it -> all.add(it.reader));
+        return all;
+    }
+
+    /** The other names on which the value of {@code reader} may depend. */
+    References.Inputs inputs(String reader) {
+        return inputs.getOrDefault(reader, References.Inputs.NONE);
+    }
+
+    /** @param name without a profile */
+    List<RecordedStep> stepsReading(String name) {
+        return steps.isEmpty() ? List.of() : steps.stream().filter(it -> it.inputs.contains(name)).toList();
+    }
+
+    List<ExtensionStart.MappingRule<?>> rulesOf(Class<?> mapping) {
+        return rules.stream().filter(it -> it.mapping() == mapping).toList();
+    }
+}

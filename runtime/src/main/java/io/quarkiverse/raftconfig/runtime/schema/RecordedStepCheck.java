@@ -1,0 +1,40 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.util.List;
+import java.util.Set;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.smallrye.config.SmallRyeConfig;
+
+/** A step of an extension's start must not fail. */
+record RecordedStepCheck(Readers.RecordedStep recorded, AffectedNames affected,
+        HypotheticalConfig config) implements StartupCheck {
+
+    @Override
+    public boolean combinesValues() {
+        return recorded.inputs().size() > 1;
+    }
+
+    @Override
+    public List<Violation> problems(HypotheticalState state, boolean quick) {
+        ExtensionStart.Step step = recorded.step();
+        return config.showing(state, this::succeeds) ? List.of()
+                : affected.names().stream().filter(it -> affected.isWritten(it) && recorded.inputs().contains(it))
+                        .map(it -> affected.violation(it,
+                                "can't be used by " + step.owner() + ", which needs " + step.expected()))
+                        .toList();
+    }
+
+    private boolean succeeds() {
+        try {
+            SmallRyeConfig checked = config.builder(Set.of()).build();
+            recorded.classNames().forEach(it -> checked.getOptionalValue(it, Class[].class));
+            config.hiding(recorded.hidden(), recorded.step().work());
+            return true;
+        } catch (RuntimeException e) {
+            // Its message may contain the value.
+            return false;
+        }
+    }
+}

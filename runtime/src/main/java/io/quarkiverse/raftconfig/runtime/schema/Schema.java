@@ -1,0 +1,259 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.usage.Effect;
+import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
+import io.quarkiverse.raftconfig.properties.name.LogLevel;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.state.Fingerprint;
+
+/** All properties that this build of the application declares. Immutable. */
+public final class Schema {
+    private static final Set<String> NUMBERS_AND_SWITCHES = Stream.concat(
+            Stream.of("boolean", "byte", "short", "int", "long", "float", "double",
+                    "io.quarkus.runtime.configuration.MemorySize"),
+            Stream.of(Boolean.class, Byte.class, Short.class, Integer.class, Long.class, Float.class, Double.class,
+                    BigInteger.class, BigDecimal.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class,
+                    Duration.class).map(Class::getName))
+            .collect(Collectors.toUnmodifiableSet());
+
+    private final String fingerprint;
+    private final List<MappingRoot> roots;
+    private final List<MappingRoot> mappings;
+    private final List<Declaration> declarations;
+    private final Map<String, List<Declaration>> byName = new HashMap<>();
+    private final List<Wild> wild = new ArrayList<>();
+    private final boolean declaresMaps;
+    private final boolean declaresSecrets;
+    private final boolean declaresSettings;
+
+    private record Wild(NamePattern pattern, Declaration declaration) {
+    }
+
+    Schema(String text, List<MappingRoot> roots, List<Declaration> declarations) {
+        this.fingerprint = Fingerprint.sha256(text.getBytes(StandardCharsets.UTF_8));
+        this.roots = List.copyOf(roots);
+        this.mappings = roots.stream().filter(it -> !it.isClass()).toList();
+        this.declarations = List.copyOf(declarations);
+        this.declaresMaps = declarations.stream().anyMatch(Schema::isMap);
+        this.declaresSecrets = declarations.stream().anyMatch(it -> it.has(Trait.SECRET));
+        boolean hasSettings = false;
+        for (Declaration declaration : declarations) {
+            hasSettings |= declaration.has(Trait.SETTING);
+            if (NamePattern.isWild(declaration.name())) {
+                wild.add(new Wild(NamePattern.of(declaration), declaration));
+            } else {
+                byName.computeIfAbsent(declaration.name(), it -> new ArrayList<>()).add(declaration);
+            }
+        }
+        this.declaresSettings = hasSettings;
+    }
+
+    /** The schema that the build has added to the application; empty if there is none. */
+    public static Schema of(ClassLoader application) {
+        try (InputStream text = application.getResourceAsStream(SchemaText.RESOURCE)) {
+            return SchemaText.read(text == null ? SchemaText.write(List.of(), List.of())
+                    : new String(text.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading " + SchemaText.RESOURCE, e);
+        }
+    }
+
+    /** The SHA-256 of its text, in hexadecimal. It is equal for builds with equal declarations. */
+    public String fingerprint() {
+        return fingerprint;
+    }
+
+    /** Sorted by name. */
+    public List<Declaration> declarations() {
+        return declarations;
+    }
+
+    /** Each {@code @ConfigMapping}, sorted by prefix. */
+    public List<MappingRoot> mappings() {
+        return mappings;
+    }
+
+    /** The mappings and the classes with {@code @ConfigProperties}: each is built as a whole when the application starts. */
+    public List<MappingRoot> roots() {
+        return roots;
+    }
+
+    /** @param name with or without a profile in front; or as it is declared, with wildcards */
+    public List<Declaration> declarationsOf(String name) {
+        String plain = Name.of(name).withoutProfile();
+        List<Declaration> found = new ArrayList<>(byName.getOrDefault(plain, List.of()));
+        Name parsed = Name.of(plain);
+        for (Wild it : wild) {
+            if (it.pattern.matches(parsed) || it.declaration.name().equals(plain)) {
+                found.add(it.declaration);
+            }
+        }
+        return found;
+    }
+
+    /** Whether the application declares {@code name}, or has a mapping with a prefix of it. */
+    public boolean isRead(String name) {
+        for (MappingRoot root : roots) {
+            if (Name.isBelow(root.prefix(), name)) {
+                return true;
+            }
+        }
+        return !declarationsOf(name).isEmpty();
+    }
+
+    /**
+     * The map or list for which a declared name stands: {@code fees} for {@code fees.*.label}. Other names stay as they are.
+     */
+    public static String withoutWildcards(String declared) {
+        return NamePattern.isWild(declared) ? new NamePattern(declared, NamePattern.Key.SEGMENT).whole() : declared;
+    }
+
+    /** The innermost element of a list or map in a mapping that contains {@code name}; the plain name if there is none. */
+    public String elementAround(String name) {
+        Name plain = Name.of(Name.of(name).withoutProfile());
+        return wild.stream().filter(it -> it.declaration.mapped()).map(it -> it.pattern.element(plain)).filter(Objects::nonNull)
+                .min(Comparator.comparing(String::length)).orElse(plain.toString());
+    }
+
+    /**
+     * The outermost element of a list or map in a mapping that contains {@code name}, without quotes; empty if there is none.
+     */
+    public String outermostElement(String name) {
+        return outermostElements(Name.of(name)).min(Comparator.comparing(String::length)).orElse("");
+    }
+
+    private Stream<String> outermostElements(Name name) {
+        return wild.stream().filter(it -> it.declaration.mapped()).flatMap(it -> it.pattern.outermostElement(name).stream());
+    }
+
+    /**
+     * Prefixes of all that a write of {@code names} can break in mappings: of lists and maps only the elements that contain
+     * them, except where a constraint may depend on other elements.
+     */
+    public Set<String> partsConcerned(Collection<String> names) {
+        Set<String> parts = new HashSet<>(byName.keySet());
+        roots.forEach(it -> parts.addAll(it.constrained()));
+        parts.addAll(names);
+        names.stream().map(Name::of).flatMap(this::outermostElements).forEach(parts::add);
+        return parts;
+    }
+
+    /**
+     * The names of all parts that an element of a map or list can have, whether they exist or not: {@code fees.new.percent} for
+     * {@code fees.new.}, if a mapping declares {@code fees.*.percent}.
+     */
+    public Stream<String> partsBelow(String prefix) {
+        Name parsed = Name.of(prefix);
+        return wild.stream().flatMap(it -> Stream.ofNullable(it.pattern.partBelow(parsed)));
+    }
+
+    /**
+     * The mappings with a prefix of {@code name}, if no mapping contains {@code name}. Empty if a mapping has no prefix: then
+     * SmallRye Config accepts every name.
+     */
+    public List<MappingRoot> notMappedBy(String name) {
+        String plain = Name.of(name).withoutProfile();
+        // Not a stream: each listing of names calls this for every stored one.
+        List<MappingRoot> around = new ArrayList<>();
+        for (MappingRoot mapping : mappings) {
+            if (mapping.contains(plain)) {
+                around.add(mapping);
+            }
+        }
+        boolean known = around.isEmpty() || mappings.stream().anyMatch(it -> it.prefix().isEmpty())
+                || declarationsOf(name).stream().anyMatch(Declaration::mapped);
+        return known ? List.of() : List.copyOf(around);
+    }
+
+    /** Whether {@code name} is declared as a map anywhere. */
+    public boolean isMap(String name) {
+        return declaresMaps && declarationsOf(name).stream().anyMatch(Schema::isMap);
+    }
+
+    /** Whether a {@code @ConfigMapping} declares {@code name} as a map. It can't read a map in one text, {@code a=1;b=2}. */
+    public boolean isMappedMap(String name) {
+        return declaresMaps && declarationsOf(name).stream().anyMatch(it -> isMap(it) && it.mapped());
+    }
+
+    /** Whether all places that declare {@code name} declare a single value, not a list or map. */
+    public boolean isSingle(String name) {
+        List<Declaration> found = declarationsOf(name);
+        return !found.isEmpty() && found.stream().allMatch(it -> it.has(Trait.ONE_TEXT) || !it.type().hasSeveral());
+    }
+
+    /** Whether all places that declare {@code name} declare a number, a duration, a size or a boolean. */
+    public boolean isNumberOrSwitch(String name) {
+        List<Declaration> found = declarationsOf(name);
+        return !found.isEmpty() && found.stream().allMatch(it -> NUMBERS_AND_SWITCHES.contains(it.type().toString()));
+    }
+
+    /** A name with another profile may belong to an application that lacks these declarations, and keeps a secret there. */
+    private boolean isDeclaredNotSecret(String name, @Nullable String application) {
+        String profile = Name.of(name).profile();
+        List<Declaration> found = profile == null || profile.equals(application) ? declarationsOf(name) : List.of();
+        return !found.isEmpty() && found.stream().allMatch(it -> it.has(Trait.NOT_SECRET));
+    }
+
+    /** Whether a mapping declares {@code name} as a {@code Secret}. */
+    public boolean isSecret(String name) {
+        return declaresSecrets && declarationsOf(name).stream().anyMatch(it -> it.has(Trait.SECRET));
+    }
+
+    /**
+     * What these declarations add to the rules for names.
+     *
+     * @param propertyOf returns the property to which a stored name belongs: a plan for a secret is secret too
+     * @param application the setting of that name; null if it is not set
+     */
+    public DeclaredNames declaredNames(UnaryOperator<String> propertyOf, @Nullable String application) {
+        return new DeclaredNames(name -> isNumberOrSwitch(name) || isDeclaredNotSecret(propertyOf.apply(name), application),
+                name -> isSecret(propertyOf.apply(name)),
+                declaresSettings ? new DeclaredSettings(this) : null);
+    }
+
+    /** Whether lists for people leave out {@code name}, because they have another name of the same setting. */
+    public boolean isOtherName(String name) {
+        List<Declaration> found = declaresSettings ? declarationsOf(name) : List.of();
+        return !found.isEmpty() && found.stream().allMatch(it -> it.has(Trait.OTHER_NAME));
+    }
+
+    private static boolean isMap(Declaration declaration) {
+        return declaration.type().is(Map.class) && !declaration.has(Trait.ONE_TEXT);
+    }
+
+    /** When the application sees a new value of it, by its declarations alone. {@link PropertyUses} knows more. */
+    public Effect effect(String name) {
+        List<Declaration> found = declarationsOf(name);
+        if (found.isEmpty()) {
+            // Most properties of the platform are not in the schema. It reads them once, but log levels are applied at once.
+            return LogLevel.category(name) != null ? Effect.LIVE
+                    : Name.of(name).withoutProfile().startsWith("quarkus.") ? Effect.RESTART : Effect.UNUSED;
+        }
+        return found.stream().anyMatch(Declaration::live) ? Effect.LIVE : Effect.RESTART;
+    }
+}

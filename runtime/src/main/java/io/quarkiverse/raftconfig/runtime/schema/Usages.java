@@ -1,0 +1,50 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.usage.Description;
+import io.quarkiverse.raftconfig.cluster.usage.Effect;
+import io.quarkiverse.raftconfig.cluster.usage.Usage;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+
+/** Describes how the application on this node uses properties: for its own HTTP API, and for other nodes. May block. */
+public record Usages(Schema schema, PropertyUses uses, OldValues oldValues, Shadows shadows, NameRules names) {
+    /** Without what depends on the value. */
+    public Usage of(String name) {
+        return of(name, List.of(), null);
+    }
+
+    /**
+     * @param stored the properties after the write
+     * @param winner what the application gets for the name then; null after a removal, or if that is not known
+     */
+    public Usage of(String name, Supplier<HypotheticalState> stored, Shadows.@Nullable Winner winner) {
+        List<String> keptBy = uses.isOfInactiveProfile(name) ? List.of()
+                : List.copyOf(oldValues.places(Name.of(name).withoutProfile(), stored));
+        return of(name, keptBy, winner == null || winner.source() == null || winner.is(name) ? null
+                : new Usage.Shadow(winner.name(), winner.source(), winner.ordinal()));
+    }
+
+    private Usage of(String name, List<String> keptBy, Usage.@Nullable Shadow shadow) {
+        Effect effect = uses.effect(name);
+        return new Usage(effect, keptBy, List.copyOf(uses.ignoredBy(name)), effect == Effect.UNUSED ? uses.nearest(name) : null,
+                shadow);
+    }
+
+    public Description describe(DeclaredValues values) {
+        // Nobody can write a protected name, so its value comes from elsewhere.
+        return new Description(
+                schema.declarations().stream().filter(it -> !names.isProtected(it.name()))
+                        .map(it -> new Description.Declared(it.name(), it.type().toString(), values.allowed(it), it.optional(),
+                                uses.effect(it), it.declaredBy(), names.isSecret(it.name()), it.has(Trait.OTHER_NAME),
+                                it.constraints(), values.values(it)))
+                        .toList(),
+                schema.mappings().stream().map(it -> new Description.Mapping(it.prefix(), it.declaredIn())).toList());
+    }
+}

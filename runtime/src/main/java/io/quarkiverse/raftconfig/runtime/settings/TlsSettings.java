@@ -1,0 +1,109 @@
+package io.quarkiverse.raftconfig.runtime.settings;
+
+import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
+import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFiles;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.raft.codec.SharedSecret;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Peer.Identity;
+import io.quarkus.tls.runtime.config.TlsBucketConfig;
+import io.smallrye.config.ConfigMappings.ConfigClass;
+import io.smallrye.config.ConfigSourceContext;
+
+/** Reads and checks the settings that secure the connections between nodes. */
+public final class TlsSettings {
+    /** What to set for a cluster of several nodes. */
+    public static final String REQUIRED = "To secure the connections between the nodes with TLS, set " + key("peer.secret")
+            + " to the same secret on all nodes of this cluster. Create it with: openssl rand -base64 32. Or set "
+            + key("peer.tls-configuration-name") + " to a TLS configuration (quarkus.tls.<name>.*) with certificates. Or set "
+            + key("peer.insecure")
+            + "=true to communicate without TLS: then anyone who reaches the peer port can write every property";
+
+    static final String TOKEN_COMMAND = "java -jar quarkus-app/quarkus-run.jar raft-config-tool token";
+
+    private TlsSettings() {
+    }
+
+    /**
+     * @param token the setting {@code follow-token}
+     * @param insecure the default of {@code peer.insecure} without a secret or certificate
+     * @param buckets TLS configurations, by name
+     * @param problems called with the name of each invalid setting and the reason, never with a secret
+     */
+    static PeerTls read(RaftConfigSettings.Peer peer, Optional<String> token, boolean insecure,
+            Function<String, TlsFiles> buckets, BiConsumer<String, String> problems) {
+        String secret = peer.secret().map(it -> SharedSecret.checked("peer.secret", it, problems)).orElse(null);
+        String previous = peer.previousSecret().map(it -> SharedSecret.checked("peer.previous-secret", it, problems))
+                .orElse(null);
+        String name = peer.tlsConfigurationName().orElse(null);
+        if (previous != null && secret == null && name == null) {
+            problems.accept("peer.previous-secret", "is set without " + key("peer.secret")
+                    + ". Set the secret there, and remove this setting unless you are replacing a secret");
+        } else if (previous != null && previous.equals(secret)) {
+            problems.accept("peer.previous-secret", "is the same as " + key("peer.secret")
+                    + ". Set it to the secret that was replaced, or remove it");
+        }
+        if (secret != null && previous != null && name != null) {
+            problems.accept("peer.previous-secret", "and " + key("peer.secret") + " are both set, and also "
+                    + key("peer.tls-configuration-name") + ". Finish the change of the secret before you move to certificates");
+        }
+        if (token.isPresent() && (secret != null || name != null)) {
+            problems.accept("follow-token", "is set, and also " + key(secret != null ? "peer.secret"
+                    : "peer.tls-configuration-name") + ", which allows more. Remove one of them");
+        }
+        TlsFiles files = name == null ? null : buckets.apply(name);
+        Optional.ofNullable(files).map(TlsFiles::problem)
+                .ifPresent(problem -> problems.accept("peer.tls-configuration-name", problem));
+        return new PeerTls(secret, previous, token.map(it -> token(it, problems)).orElse(null), files,
+                peer.identity() == Identity.NODE,
+                peer.insecure().orElse(insecure && secret == null && name == null && token.isEmpty()));
+    }
+
+    private static @Nullable FollowToken token(String setting, BiConsumer<String, String> problems) {
+        try {
+            return FollowToken.parse(setting);
+        } catch (IllegalArgumentException e) {
+            problems.accept("follow-token", "is not valid: the token " + e.getMessage()
+                    + ". Copy all of it, or create it again from the secret of the nodes with: " + TOKEN_COMMAND);
+            return null;
+        }
+    }
+
+    /** @param name of the TLS configuration */
+    static TlsFiles files(String name, ConfigSourceContext context) {
+        String prefix = "quarkus.tls." + Name.segment(name);
+        return new TlsFiles(prefix, SettingsReader.mapped(context, TlsBucketConfig.class, prefix, names(context, prefix)));
+    }
+
+    /**
+     * Environment variables are not listed by the names of their settings, and SmallRye Config ignores a group of settings of
+     * which none is listed.
+     */
+    private static Set<String> names(ConfigSourceContext context, String prefix) {
+        Set<String> settings = ConfigClass.configClass(TlsBucketConfig.class, prefix).getProperties().keySet();
+        Set<String> names = SettingsReader.withElements(context, SettingsReader.listed(context), settings);
+        List<String> variables = names.stream().map(GivenNames::dotted).toList();
+        for (String setting : settings) {
+            // The one map is that of keys in PEM files, which are numbered or named.
+            Pattern variable = Pattern.compile(GivenNames.dotted(setting).replace(".pem.", ".pem.([^.]+)."));
+            Stream<String> candidates = !setting.contains(".pem.*.") ? Stream.of(setting)
+                    : variables.stream().map(variable::matcher).filter(Matcher::matches)
+                            .map(it -> setting.replace("*", it.group(1)));
+            candidates.filter(name -> SettingsReader.value(context, name) != null).forEach(names::add);
+        }
+        return names;
+    }
+}

@@ -1,0 +1,82 @@
+package io.quarkiverse.raftconfig.runtime.source;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+
+/** A live value. It is read again when a property that it depends on has changed. */
+final class Followed<T> implements LiveValue<T> {
+    private final String property;
+    private final String description;
+    private final RaftConfigSource source;
+    private final Supplier<T> reader;
+
+    private volatile T value;
+    private volatile @Nullable StalePlace stale;
+    /** The read that has returned {@link #value}. */
+    private volatile Reading used;
+    private Reading reading;
+
+    /**
+     * Reads it for the first time.
+     *
+     * @param property its name, or the prefix of a mapping
+     * @param description for operators
+     * @param reader reads it from the application's configuration
+     * @throws RuntimeException of {@code reader}: if there is no valid value yet
+     */
+    Followed(String property, String description, RaftConfigSource source, Supplier<T> reader, SeenState state) {
+        this.property = property;
+        this.description = description;
+        this.source = source;
+        this.reader = reader;
+        this.reading = new Reading(state);
+        this.value = source.read(reading, reader);
+        this.used = reading;
+    }
+
+    @Override
+    public T get() {
+        // A bean that is being created gets the value of its state, and depends on it.
+        return source.isRecording() ? reader.get() : value;
+    }
+
+    boolean hasRead(String name) {
+        return used.lookedUp().contains(name);
+    }
+
+    @Nullable
+    StalePlace stale() {
+        return stale;
+    }
+
+    @Override
+    public boolean isStale() {
+        return stale != null;
+    }
+
+    /** @param state ignored if it is older than the last one */
+    synchronized void follow(SeenState state) {
+        Reading last = reading;
+        if (!last.isOutdatedBy(state)) {
+            return;
+        }
+        reading = new Reading(state);
+        try {
+            value = source.read(reading, reader);
+            used = reading;
+            stale = null;
+        } catch (Throwable e) {
+            // Converters of applications may throw anything, and their messages may contain the value.
+            stale = new StalePlace(description, e.getClass().getName(), property, reading.changedSince(used));
+            List<String> changed = last.changed(state);
+            RaftConfigLog.LOG.liveValueStale(description, state.revision(),
+                    changed.isEmpty() ? "the names of properties" : String.join(", ", changed), e.getClass().getName());
+        }
+    }
+}

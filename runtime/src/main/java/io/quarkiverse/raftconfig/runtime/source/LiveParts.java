@@ -1,0 +1,93 @@
+package io.quarkiverse.raftconfig.runtime.source;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+
+/**
+ * The one list of all that follows changes in this application. Every answer about that comes from here, so the answers can't
+ * disagree. Thread-safe.
+ */
+public final class LiveParts implements ConfigClient.LiveApplication {
+    private final Supplier<SeenState> state;
+    private final Executor notifier;
+    private final List<LivePart> parts;
+
+    /**
+     * @param state that the application sees
+     * @param parts in the order in which they get a change
+     */
+    public LiveParts(Supplier<SeenState> state, Executor notifier, LivePart... parts) {
+        this.state = state;
+        this.notifier = notifier;
+        this.parts = new CopyOnWriteArrayList<>(parts);
+    }
+
+    public void add(LivePart part) {
+        parts.add(part);
+    }
+
+    /** See {@link LivePart#follow}. */
+    public CompletableFuture<Void> follow(SeenState changed) {
+        return CompletableFuture.allOf(parts.stream().map(it -> it.follow(changed)).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /**
+     * Completes when all parts use the state that is the newest now, or have failed to. Never blocks. It does not complete if
+     * the node stops first.
+     */
+    public CompletableFuture<Void> catchUp() {
+        return CompletableFuture.completedFuture(state).thenComposeAsync(newest -> follow(newest.get()), notifier);
+    }
+
+    @Override
+    public CompletableFuture<List<RejectedValues>> catchUpWith(long revision) {
+        return catchUp().thenApply(followed -> {
+            List<StalePlace> stale = stale();
+            Collection<String> names = stale.isEmpty() ? List.of() : changedBy(revision);
+            return stale.stream().flatMap(it -> Stream.ofNullable(it.among(names))).toList();
+        });
+    }
+
+    /** All stored names, if the history does not have that revision. */
+    private Collection<String> changedBy(long revision) {
+        ClearState committed = state.get().committed();
+        if (revision == 0 || revision > committed.revision()) {
+            return List.of();
+        } else if (!committed.reaches(revision - 1)) {
+            return committed.table().properties().keySet();
+        }
+        return committed.revisionsAfter(revision - 1).stream().limit(1).flatMap(it -> it.changes().stream())
+                .map(PropertyChange::name).toList();
+    }
+
+    @Override
+    public boolean needsThisThread() {
+        return parts.stream().anyMatch(LivePart::needsThisThread);
+    }
+
+    /** See {@link LivePart#follows}. */
+    public boolean follows(String name) {
+        return parts.stream().anyMatch(it -> it.follows(name));
+    }
+
+    /** See {@link LivePart#asksFor}. */
+    public boolean asksFor(String name) {
+        return parts.stream().anyMatch(it -> it.asksFor(name));
+    }
+
+    public List<StalePlace> stale() {
+        return parts.stream().flatMap(it -> it.stale().sorted(Comparator.comparing(StalePlace::description))).toList();
+    }
+}

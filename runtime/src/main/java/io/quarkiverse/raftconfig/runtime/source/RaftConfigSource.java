@@ -1,0 +1,417 @@
+package io.quarkiverse.raftconfig.runtime.source;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.generation.Generation;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.state.ApplicationState;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.smallrye.config.SecretKeys;
+import io.smallrye.config.SmallRyeConfig;
+
+/**
+ * The properties that this node has applied, as a config source. A lookup never blocks and never fails, and works without a
+ * leader: a cluster that is not available never looks like a missing property.
+ * <p>
+ * A list or map that was written in two forms is shown in the later one ({@link Forms}).
+ * <p>
+ * Protected names are hidden even if the store has them, because of an older version or another setting. Expressions in values
+ * are not expanded: with them, a writer of properties could read the application's secrets.
+ */
+public final class RaftConfigSource implements ConfigSource {
+    /** The size at which the cache of {@link #isHidden} is cleared. More names than a store usually has. */
+    private static final int VERDICTS_MAX = 100_000;
+    /** The least reads of a state before an index of it is created. */
+    private static final int INDEX_READS_MIN = 100;
+
+    public static final String NAME = "raft-config";
+
+    private static final SeenState NOTHING = ClearState.EMPTY.seen();
+
+    /** Set while a thread reads a fixed state. */
+    private static final ThreadLocal<@Nullable Reading> READING = new ThreadLocal<>();
+
+    private final Supplier<SeenState> state;
+    private final Predicate<String> protectedNames;
+    private final Predicate<String> unlistedNames;
+    private final Executor background;
+    private final Map<String, Boolean> verdicts = new ConcurrentHashMap<>();
+    private final Reads reads = new Reads();
+    private final AtomicBoolean indexing = new AtomicBoolean();
+    /** How many threads record {@link Inputs} now. */
+    private final AtomicInteger recordings = new AtomicInteger();
+    private volatile Index newestIndex;
+    private final int ordinal;
+    private final boolean expressions;
+    private final Forms forms;
+    private final @Nullable OwnProperties own;
+    private final LastValues lastValues;
+    private volatile BothForms bothForms = new BothForms(NOTHING.version(), Set.of());
+    /** How the names were read that the configuration has cached. */
+    private volatile @Nullable Reading namesRead;
+
+    /** For an application without a name. */
+    public RaftConfigSource(Supplier<SeenState> state, Predicate<String> protectedNames,
+            Predicate<String> unlistedNames, Forms forms, int ordinal, boolean expressions, Executor background) {
+        this(state, protectedNames, unlistedNames, forms, null, ordinal, expressions, background);
+    }
+
+    /**
+     * @param state returns the applied state, without blocking
+     * @param protectedNames true for protected names
+     * @param unlistedNames true for names that are not listed, though a lookup returns their values
+     * @param own null if the application has no name. Otherwise the configuration needs a {@link NamesInterceptor}
+     * @param expressions whether the application's configuration expands expressions (MP Config §5.1.4)
+     * @param background runs slow tasks, so that readers don't wait; it may drop a task, and must not throw
+     */
+    public RaftConfigSource(Supplier<SeenState> state, Predicate<String> protectedNames, Predicate<String> unlistedNames,
+            Forms forms, @Nullable OwnProperties own, int ordinal, boolean expressions, Executor background) {
+        this.state = state;
+        this.protectedNames = protectedNames;
+        this.unlistedNames = unlistedNames;
+        this.ordinal = ordinal;
+        this.expressions = expressions;
+        this.background = background;
+        this.forms = forms;
+        this.own = own;
+        SeenState now = state.get();
+        this.newestIndex = new Index(now, values(now));
+        this.lastValues = new LastValues(this::shown, forms, state, this::mayMissNames, shownIn(now));
+    }
+
+    /** Must be added to the same configuration. Without it, readers of a list or map fail when an element is removed. */
+    public ConfigSource lastValues() {
+        return lastValues;
+    }
+
+    @Override
+    public @Nullable String getValue(String propertyName) {
+        Reading reading = READING.get();
+        if (reading != null) {
+            return visible(reading.find(propertyName), reading.state());
+        }
+        SeenState now = state.get();
+        Index index = newestIndex;
+        if (index.state == now) {
+            return index.values.get(propertyName);
+        }
+        if (reads.of(now) && indexing.compareAndSet(false, true)) {
+            background.execute(this::index);
+        }
+        return visible(now.find(propertyName), now);
+    }
+
+    /** What a lookup of {@code name} returns in {@code state}. */
+    @Nullable
+    String valueIn(ApplicationState state, String name) {
+        return visible(state.find(name), state);
+    }
+
+    private @Nullable String visible(@Nullable Property property, ApplicationState state) {
+        return property == null || isHidden(property.name()) || inFrontOf(property, state) != null ? null : shown(property);
+    }
+
+    private @Nullable Property inFrontOf(Property property, ApplicationState state) {
+        Property ofApplication = own == null ? null : own.inFrontOf(property.name(), state);
+        if (ofApplication != null) {
+            return ofApplication;
+        }
+        BothForms known = bothForms;
+        return known.areOf(state) && !known.properties.contains(property.name()) ? null : forms.inFrontOf(property, state);
+    }
+
+    /** Searched once after each change of names, by the thread that reads them. */
+    private Set<String> inBothForms(ApplicationState state) {
+        BothForms known = bothForms;
+        if (known.areOf(state)) {
+            return known.properties;
+        }
+        Set<String> found = forms.inBothForms(state.properties());
+        // The result for NOTHING would evict that for the real state.
+        if (state instanceof SeenState seen && state != NOTHING) {
+            bothForms = new BothForms(seen.version(), found);
+        }
+        return found;
+    }
+
+    Forms forms() {
+        return forms;
+    }
+
+    /** Null if the application has no name. */
+    public @Nullable OwnProperties own() {
+        return own;
+    }
+
+    /** The profiles whose stored properties the application reads; the first one wins. Its name is one of them. */
+    public List<String> profiles(SmallRyeConfig config) {
+        return own == null ? config.getProfiles()
+                : Stream.concat(Stream.of(own.application()), config.getProfiles().stream()).distinct().toList();
+    }
+
+    /**
+     * The replicated property that hides the one called {@code name}, because it is a later write of the same list or map in
+     * another form, or one of the {@link OwnProperties}; null if there is none.
+     */
+    @Nullable
+    String hiddenBy(String name) {
+        Reading reading = READING.get();
+        ApplicationState now = reading == null ? state.get() : reading.state();
+        Property property = now.find(name);
+        Property winner = property == null ? null : inFrontOf(property, now);
+        return winner == null ? null : winner.name();
+    }
+
+    /** Whether the application tries another value of the property called {@code name} now. */
+    boolean isTried(String name) {
+        return state.get().isTried(name);
+    }
+
+    /** The revision of the state that this source shows. */
+    long newestRevision() {
+        return state.get().revision();
+    }
+
+    @Override
+    public Set<String> getPropertyNames() {
+        lists("");
+        Reading reading = READING.get();
+        return names(reading != null ? reading.state() : state.get());
+    }
+
+    private Set<String> names(ApplicationState state) {
+        Set<String> names = shownIn(state).keySet();
+        names.removeIf(unlistedNames);
+        return Collections.unmodifiableSet(names);
+    }
+
+    private Map<String, Property> shownIn(ApplicationState state) {
+        Map<String, Property> shown = new HashMap<>(state.properties());
+        shown.keySet().removeIf(this::isHidden);
+        forms.hidden(inBothForms(state), state.properties()).forEach(shown::remove);
+        OwnProperties ofApplication = own;
+        if (ofApplication != null && ofApplication.areIn(state)) {
+            shown.keySet().removeIf(it -> ofApplication.inFrontOf(it, state) != null);
+        }
+        return shown;
+    }
+
+    @Override
+    public Map<String, String> getProperties() {
+        return Collections.unmodifiableMap(values(state.get()));
+    }
+
+    @Override
+    public String getName() {
+        return NAME;
+    }
+
+    @Override
+    public int getOrdinal() {
+        return ordinal;
+    }
+
+    /** Calls {@code reader} on this thread while this source is empty: it reads the configuration as it was deployed. */
+    public <T> T without(Supplier<T> reader) {
+        return read(new Reading(NOTHING, name -> false), reader);
+    }
+
+    /** Calls {@code reader} on this thread while this source shows only the properties with these {@code names}. */
+    public <T> T only(Predicate<String> names, Supplier<T> reader) {
+        Reading outer = READING.get();
+        return read(new Reading(outer == null ? state.get() : outer.state(), names), reader);
+    }
+
+    /** Calls {@code reader} on this thread while this source shows {@code state}. */
+    public <T> T showing(HypotheticalState state, Supplier<T> reader) {
+        return reading(new Reading(state, name -> true), reader);
+    }
+
+    /**
+     * Runs {@code work} on this thread, and returns the names that it has asked this source for, without their profiles. If it
+     * fails, those up to then.
+     */
+    public Set<String> lookups(Runnable work) {
+        Reading outer = READING.get();
+        Reading reading = new Reading(outer == null ? state.get() : outer.state(), name -> true);
+        try {
+            reading(reading, () -> {
+                SecretKeys.doUnlocked(work);
+                return true;
+            });
+        } catch (RuntimeException e) {
+            // Only the names matter here: the application reports its own failures.
+        }
+        return reading.lookedUp().stream().map(it -> Name.of(it).withoutProfile()).collect(Collectors.toSet());
+    }
+
+    /** Whether this extension itself reads on this thread. */
+    static boolean isReading() {
+        Reading reading = READING.get();
+        return reading != null && !reading.isOfApplication();
+    }
+
+    /** Whether the application reads on this thread, while its {@link Inputs} are recorded. */
+    static boolean isRecordingInputs() {
+        Reading reading = READING.get();
+        return reading != null && reading.isOfApplication();
+    }
+
+    <T> T recording(Reading reading, Supplier<T> reader) {
+        recordings.incrementAndGet();
+        try {
+            return reading(reading, reader);
+        } finally {
+            recordings.decrementAndGet();
+        }
+    }
+
+    /** Whether this thread records {@link Inputs}. Usually this takes one volatile read. */
+    boolean isRecording() {
+        return recordings.get() != 0 && isRecordingInputs();
+    }
+
+    /** This thread lists the names below {@code prefix}. SmallRye Config caches names, so no source can see that. */
+    void lists(String prefix) {
+        Reading reading = READING.get();
+        if (reading != null) {
+            reading.lists(prefix);
+        }
+    }
+
+    /** Calls {@code reader} on this thread while this source shows the state of {@code reading}. */
+    <T> T read(Reading reading, Supplier<T> reader) {
+        // A write of one of these can hide or show another.
+        inBothForms(reading.state()).forEach(reading::find);
+        return reading(reading, reader);
+    }
+
+    private static <T> T reading(Reading reading, Supplier<T> reader) {
+        Reading outer = READING.get();
+        READING.set(reading);
+        try {
+            return reader.get();
+        } finally {
+            if (outer == null) {
+                READING.remove();
+            } else {
+                READING.set(outer);
+            }
+            reading.end();
+        }
+    }
+
+    /**
+     * Whether {@code state} is later than the names that were taken up last, and may show others: some are new or gone, or a
+     * list or map that is in both forms was written.
+     */
+    boolean mayShowOtherNames(SeenState state) {
+        Reading last = namesRead;
+        return last == null || last.isOutdatedBy(state);
+    }
+
+    /** Makes {@code config} refresh its cached names, if {@code state} may show others. Not thread-safe. */
+    void refreshNames(SeenState state, SmallRyeConfig config) {
+        if (mayShowOtherNames(state)) {
+            Reading reading = new Reading(state);
+            lastValues.updateNames(shownIn(state), () -> read(reading, config::getLatestPropertyNames));
+            namesRead = reading;
+        }
+    }
+
+    /**
+     * Whether this thread may look for cached names that the state it reads does not have. A live value that is read in an
+     * earlier state than that of the names is read again.
+     */
+    private boolean mayMissNames() {
+        Reading reading = READING.get();
+        Reading names = namesRead;
+        return reading == null || (reading.findsAllNames() && names != null && reading.isEarlierThan(names));
+    }
+
+    /** Indexes the current state: it may be newer than the one that needed an index. */
+    private void index() {
+        indexing.set(false);
+        SeenState now = state.get();
+        newestIndex = new Index(now, values(now));
+    }
+
+    private Map<String, String> values(SeenState state) {
+        Map<String, String> values = new HashMap<>();
+        shownIn(state).forEach((name, property) -> values.put(name, shown(property)));
+        return values;
+    }
+
+    /** Called when more names are protected than before. */
+    public void protectedNamesChanged() {
+        verdicts.clear();
+        index();
+    }
+
+    /** Cached, because a lookup is frequent and compares many globs. */
+    private boolean isHidden(String name) {
+        Boolean verdict = verdicts.get(name);
+        if (verdict == null) {
+            verdict = protectedNames.test(name);
+            if (verdicts.size() >= VERDICTS_MAX) {
+                verdicts.clear();
+            }
+            verdicts.put(name, verdict);
+        }
+        return verdict;
+    }
+
+    private String shown(Property property) {
+        String value = property.value();
+        return expressions && value.indexOf('$') >= 0 ? Generation.CURRENT.escaped(value) : value;
+    }
+
+    /**
+     * The properties of lists and maps that are there in both forms, for all states with the same names. It keeps none of these
+     * states, which would use memory.
+     */
+    private record BothForms(SeenState.Version version, Set<String> properties) {
+        boolean areOf(ApplicationState state) {
+            return state instanceof SeenState seen && seen.version().hasNamesOf(version);
+        }
+    }
+
+    /** The visible values of one state, as a hash map: a lookup is several times as fast as in the tree of the state. */
+    private record Index(SeenState state, Map<String, String> values) {
+    }
+
+    /**
+     * Counts the reads of a state. An index is worth its cost once there were as many reads as properties, so none is created
+     * while properties change all the time. Reads that are not counted, because threads overwrite each other, don't matter.
+     */
+    private static final class Reads {
+        private volatile @Nullable SeenState state;
+        private final AtomicInteger left = new AtomicInteger();
+
+        boolean of(SeenState now) {
+            if (state != now) {
+                left.set(now.properties().size() + INDEX_READS_MIN);
+                state = now;
+            }
+            return left.decrementAndGet() == 0;
+        }
+    }
+}

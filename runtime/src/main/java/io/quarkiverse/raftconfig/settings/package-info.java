@@ -1,8 +1,0 @@
-/**
- * The settings of the extension. {@link RaftConfigSettings} declares and documents them, {@link SettingsReader} reads and
- * checks them before any bean exists, and {@link Settings} gives each part of the node its share.
- */
-@NullMarked
-package io.quarkiverse.raftconfig.settings;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,49 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+import java.util.concurrent.Executor;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.follow.Verdicts;
+import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
+import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+
+/** One write on its way through the {@link Writer}: its deadline, and how far it has come, for the audit log. */
+final class Attempt {
+    /** As the caller has sent it. */
+    final Write asked;
+    final Deadline deadline;
+    /** Threads that may block. */
+    final Executor others;
+    /** Of the other applications. */
+    volatile Verdicts verdicts = Verdicts.NOT_ASKED;
+
+    /** See {@link Written#startProblems}. */
+    volatile List<Violation> startProblems = List.of();
+    /** With what the rules have added. */
+    volatile Write write;
+    /**
+     * False if {@link RuleChecks#needCurrentState} has found that no stored value matters. Then the next start is checked
+     * already.
+     */
+    volatile boolean dependsOnState;
+    /** The rule that is being checked; null between rules. */
+    volatile @Nullable Rule rule;
+    /** The outcome of its command, with internal names; null if none was applied. */
+    volatile @Nullable Outcome outcome;
+
+    /** Call this on the thread of the API's caller. */
+    Attempt(Write asked, NodeCalls calls) {
+        this.asked = asked;
+        this.write = asked;
+        this.deadline = calls.deadline(asked.timeout());
+        this.others = calls.thread().others();
+    }
+
+    void judged(Verdicts received) {
+        verdicts = received;
+    }
+}

@@ -1,0 +1,131 @@
+package io.quarkiverse.raftconfig.writes;
+
+import static io.quarkiverse.raftconfig.log.RaftConfigLog.AUDIT;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.NoLeader;
+import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.RaftConfigException;
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.smallrye.mutiny.Uni;
+
+/**
+ * Logs who changed what, and whose requests were rejected, in the category {@code io.quarkiverse.raftconfig.audit}. A line
+ * contains property names, never values or comments.
+ */
+public final class Audit {
+    private Audit() {
+    }
+
+    /**
+     * The same call, which also logs its result. It logs on the thread of the subscriber, never on the loop of the node. The
+     * route of a restore logs it as an operation of an administrator.
+     */
+    static Uni<Written> of(Attempt attempt, Uni<Written> call) {
+        return attempt.asked.is(Write.Option.DRY_RUN) || attempt.asked.kind() == Write.Kind.RESTORE ? call
+                : call.onItem().invoke(() -> made(attempt.write, attempt.outcome))
+                        .onFailure().invoke(failure -> failed(attempt, failure));
+    }
+
+    private static void made(Write write, @Nullable Outcome outcome) {
+        if (!AUDIT.isInfoEnabled()) {
+            return;
+        } else if (outcome instanceof Outcome.RolledBack done && !done.repeated() && done.changed()) {
+            AUDIT.wrote(who(write.transaction().by()), what(write), done.revision());
+        } else if (outcome instanceof Outcome.Applied applied && !applied.repeated()) {
+            List<Outcome.Result> changes = applied.results().stream().filter(it -> it.property() != null || it.existed())
+                    .toList();
+            if (!changes.isEmpty()) {
+                AUDIT.wrote(who(write.transaction().by()),
+                        PropertyName.shortened(changes, it -> what(it.name(), it.property() == null)),
+                        applied.revision());
+            }
+        }
+    }
+
+    private static void failed(Attempt attempt, Throwable failure) {
+        Write write = attempt.write;
+        String by = write.transaction().by();
+        TrialBeforeWrite trial = write.trial();
+        if (trial != null && trial.hasFailed()) {
+            // The log of this node has the reason.
+            refused(by, what(write), "its trial has failed");
+        } else if (failure instanceof OutcomeUnknown) {
+            done(by, what(write) + ", outcome unknown");
+        } else if (failure instanceof Refused && attempt.rule == Rule.REQUIRED_TRIAL) {
+            refused(by, what(write), "not tried first");
+        } else if (failure instanceof RejectedWrite rejected && rejected.reason() == RejectedWrite.Reason.NO_CONDITION) {
+            refused(by, what(write), "precondition-required");
+        } else if (isRejection(failure)) {
+            refused(by, what(write), reason(failure));
+        }
+    }
+
+    /**
+     * Without a leader, a write is neither made nor rejected, and an overloaded cluster should not log each attempt. A missing
+     * right is logged where it is checked.
+     */
+    private static boolean isRejection(Throwable failure) {
+        return failure instanceof ChangedByOthers
+                || (failure instanceof RaftConfigException && !(failure instanceof NoLeader) && !isTooMuchAtOnce(failure));
+    }
+
+    private static boolean isTooMuchAtOnce(Throwable failure) {
+        return failure instanceof LimitExceeded limit && limit.kind() == LimitExceeded.Kind.TOO_MANY_REQUESTS;
+    }
+
+    /** Not the message of the exception: it may contain a value. */
+    private static String reason(Throwable failure) {
+        if (failure instanceof Refused) {
+            return "not allowed";
+        } else if (failure instanceof LimitExceeded limit) {
+            return limit.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+        return failure.getClass().getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
+    }
+
+    private static String what(Write write) {
+        if (write.target() instanceof Target.EarlierRevision to) {
+            return "roll back " + (to.prefix().isEmpty() ? "all properties" : PropertyName.printable(to.prefix()) + "*")
+                    + " to revision " + to.revision();
+        }
+        List<Change> changes = Stream.concat(write.changes(), write.internal().stream()).distinct().toList();
+        if (changes.isEmpty() && write.target() instanceof Target.OpenProposal open) {
+            return (write.kind() == Write.Kind.APPROVAL ? "approve proposal " : "end proposal ") + open.revision();
+        }
+        return PropertyName.shortened(changes, it -> what(it.name(), it.value() == null));
+    }
+
+    private static String what(String name, boolean isRemoved) {
+        if (Proposal.isStored(name)) {
+            return (isRemoved ? "end the proposal for " : "propose a change of ")
+                    + Plans.nameOf(Proposal.nameOf(name));
+        }
+        return Plans.isPlan(name) ? (isRemoved ? "end the plan for " : "plan a change of ") + Plans.nameOf(name)
+                : (isRemoved ? "remove " : "put ") + name;
+    }
+
+    /** @param what a change other than a write of properties, such as a change of the members */
+    public static void done(String by, String what) {
+        AUDIT.administered(who(by), what);
+    }
+
+    public static void refused(String by, String what, String reason) {
+        AUDIT.attemptRefused(who(by), what, reason);
+    }
+
+    private static String who(String by) {
+        return by.isEmpty() ? "(unnamed)" : by;
+    }
+}

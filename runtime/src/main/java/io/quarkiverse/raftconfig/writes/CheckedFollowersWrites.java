@@ -1,0 +1,155 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.NoLeader;
+import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.RaftConfigException;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowersWrites;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.InSession;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/**
+ * Checks the writes of followers on a member. A follower is another application, which may be faulty or in wrong hands: it
+ * writes only below the allowed prefixes, and no secrets, because it may lack the key that protects them. Then the
+ * {@link Writer} checks the write as that of a client.
+ * <p>
+ * An idempotency key stays as it is: the retry of a write may take another way to the members, and must be recognized.
+ *
+ * @param prefixes as in {@link Name#isBelow}
+ * @param writer of this member
+ * @param state of this member
+ */
+public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> writer, Supplier<PublishedState> state)
+        implements
+            FollowersWrites {
+
+    private static final String ANYONE = "follower";
+
+    @Override
+    public CompletionStage<Accepted> accepted(@Nullable String follower, byte[] sent, Purpose purpose, long timeoutMillis) {
+        return CompletableFuture.completedFuture(sent).thenCompose(bytes -> {
+            Command command = CommandCodec.decode(bytes);
+            StampedCommand inner = command instanceof InSession inSession ? inSession.write()
+                    : command instanceof StampedCommand stamped && stamped.idempotencyKey() != null ? stamped : null;
+            if (inner == null) {
+                throw refused("followers can only send single writes that can be repeated");
+            }
+            StampedCommand named = named(follower, inner);
+            Command accepted = command instanceof InSession inSession
+                    ? new InSession(inSession.session(), inSession.serial(), inSession.begunAfter(), named)
+                    : named;
+            Write write = permitted(named, Duration.ofMillis(timeoutMillis))
+                    .with(Write.Option.DRY_RUN, purpose == Purpose.DRY_RUN);
+            return writer.get().check(write, (StampedCommand) accepted, purpose == Purpose.COPY)
+                    .thenApply(verdicts -> new Accepted(accepted, verdicts));
+        }).exceptionally(failure -> {
+            throw forFollower(RequestFailedException.unwrapped(failure));
+        });
+    }
+
+    private static RuntimeException forFollower(Throwable failure) {
+        if (failure instanceof MalformedStateException || failure instanceof IllegalArgumentException) {
+            return refused("this member can't read the write");
+        } else if (failure instanceof NoLeader) {
+            return new RequestFailedException(RequestFailure.NO_LEADER, String.valueOf(failure.getMessage()));
+        } else if (failure instanceof OutcomeUnknown) {
+            return new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, String.valueOf(failure.getMessage()));
+        } else if (failure instanceof LimitExceeded limit && limit.kind() == LimitExceeded.Kind.TOO_MANY_REQUESTS) {
+            return new RequestFailedException(RequestFailure.TOO_MANY_REQUESTS, String.valueOf(failure.getMessage()));
+        } else if (failure instanceof RaftConfigException) {
+            return refused(String.valueOf(failure.getMessage()));
+        }
+        return new CompletionException(failure);
+    }
+
+    /** A follower names itself in its writes, and others may pass them on. */
+    private static StampedCommand named(@Nullable String follower, StampedCommand write) {
+        String by = write.by().indexOf(FollowerNode.NAME_END) >= 0 ? write.by()
+                : (follower == null ? ANYONE : follower) + FollowerNode.NAME_END + write.by();
+        return write.named(CallerName.of(by)).stamped(Transaction.Stamp.NONE);
+    }
+
+    /** What the follower's caller has meant, if the follower may write it. */
+    private Write permitted(StampedCommand command, Duration timeout) {
+        if (command instanceof Transaction transaction) {
+            Stream.concat(transaction.changes().stream(), transaction.otherwise().stream()).forEach(this::require);
+            transaction.compares().forEach(it -> require(it.name()));
+            // A value that begins later is checked as one that begins now, unless the write has a value for now too.
+            Set<String> now = transaction.changes().stream().map(Change::name).collect(Collectors.toSet());
+            List<Change> meant = transaction.changes().stream()
+                    .map(it -> now.contains(Plans.nameOf(it.name())) ? it : Plans.beginningNow(it)).toList();
+            return Write.decoded(Write.Origin.FOLLOWER, Write.Kind.CHANGE,
+                    transaction.with(meant, transaction.otherwise()),
+                    timeout);
+        } else if (command instanceof Rollback rollback) {
+            var to = new Target.EarlierRevision(rollback.toRevision(), rollback.prefix());
+            require(to.prefix());
+            PublishedState now = state.get();
+            if (to.revision() <= now.revision()) {
+                now.diff(now.revision(), to.revision(), to.prefix()).forEach(it -> require(it.name()));
+                if (Encoding.needsTransaction(to, now)) {
+                    throw refused("the rollback concerns proposals or planned secrets. Send it to a member");
+                }
+            }
+            // The follower has just made a linearizable read for it.
+            return Write.of(Write.Origin.FOLLOWER, Write.Kind.ROLLBACK,
+                    new Transaction(rollback.by(), rollback.comment(), null, List.of()), timeout).about(to)
+                    .with(Write.Option.AFTER_READ);
+        }
+        throw refused("followers can't send this kind of write");
+    }
+
+    private void require(Change change) {
+        require(change.name());
+        if (change.value() != null && writer.get().validator().names().isSecret(change.name())) {
+            throw refused(PropertyName.printable(InternalNames.propertyOf(change.name()))
+                    + " is secret, and followers can't write secrets. Write it through a member");
+        }
+    }
+
+    private void require(String stored) {
+        // A plan counts as the property that it changes.
+        String name = Plans.nameOf(stored);
+        String shown = PropertyName.printable(InternalNames.propertyOf(stored));
+        NameRules names = writer.get().validator().names();
+        if (!names.isCovered(name, it -> prefixes.stream().anyMatch(prefix -> Name.isBelow(prefix, it)))) {
+            throw refused("followers may not write " + shown + ". Allowed prefixes: "
+                    + (prefixes.isEmpty() ? "none" : String.join(", ", prefixes))
+                    + " (quarkus.raft-config.followers.write of the members)");
+        } else if (names.isForAdministrators(name)) {
+            throw refused("followers can't change log levels, or other properties that need an administrator, such as "
+                    + shown + ". Change it through a member");
+        }
+    }
+
+    private static RequestFailedException refused(String reason) {
+        return new RequestFailedException(RequestFailure.CONFLICT, reason);
+    }
+}

@@ -1,0 +1,126 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+
+/**
+ * {@link Rule#DRIFT}: finds what others have changed among the properties that an import would change. A property shows by its
+ * mark who has written it. Only the history shows a removal; after that, the count in the last mark shows that there was one.
+ */
+public final class DriftSearch {
+    private final SourceMarks marks;
+    /**
+     * The properties after the last import, or the oldest in the history if these are later. The current ones before the first.
+     */
+    private final ConfigTable base;
+    /** How many properties of the last import {@link #base} lacks. */
+    private final long lost;
+    private final Map<String, PlannedChange> plans = new HashMap<>();
+    private final Map<String, Revision> lastChanges = new HashMap<>();
+    /** The names that other sources have written since {@link #base}, with the value that they had there. */
+    private final Set<String> takenOver = new HashSet<>();
+
+    public DriftSearch(SourceMarks marks) {
+        this.marks = marks;
+        VisibleState state = marks.state;
+        SourceMarks.LastImport last = marks.last;
+        this.base = state.lastingAt(last == null ? state.revision() : Math.max(last.revision(), state.oldestRevision() - 1));
+        this.lost = last == null ? 0 : last.count() - marks.markedIn(base).count();
+        state.plans().forEach(it -> plans.put(it.name(), it));
+        marks.history().forEach(made -> made.changes().forEach(it -> lastChanges.putIfAbsent(it.name(), made)));
+        marks.history().takeWhile(made -> made.revision() > base.revision())
+                .filter(made -> marks.source.isMarkOfOther(made.comment()))
+                .flatMap(made -> made.changes().stream()).forEach(change -> {
+                    Property after = change.after();
+                    if (after != null && hasValue(base.properties().get(change.name()), after.value())) {
+                        takenOver.add(change.name());
+                    }
+                });
+    }
+
+    static void check(Write write, Basis basis) {
+        ImportSource source = write.guards().source();
+        List<Drift> drift = source == null ? List.of()
+                : new DriftSearch(new SourceMarks(source, basis.visible(), basis.encryption().names()))
+                        .overwrittenBy(write.transaction().changes());
+        if (!drift.isEmpty()) {
+            throw new ChangedByOthers(drift);
+        }
+    }
+
+    /** Sorted by name. */
+    public List<Drift> overwrittenBy(List<Change> changes) {
+        List<Drift> found = new ArrayList<>();
+        List<String> absent = new ArrayList<>();
+        for (Change change : changes) {
+            String name = change.name();
+            Property present = marks.now.properties().get(name);
+            PlannedChange plan = plans.get(name);
+            if (InternalNames.contain(name) || hasValue(present, change.value())) {
+                continue;
+            }
+            if (plan != null && !marks.source.hasMarked(plan.comment())) {
+                found.add(new Drift(name, Drift.Kind.PLANNED,
+                        new Drift.Author(plan.revision(), plan.by(), plan.at(), plan.comment())));
+            } else if (present == null) {
+                absent.add(name);
+            } else if (!isOfSource(present)) {
+                found.add(new Drift(name, Drift.Kind.WRITTEN,
+                        new Drift.Author(present.revision(), present.modifiedBy(), present.modifiedAt(), present.comment())));
+            }
+        }
+        found.addAll(removed(absent));
+        found.sort(Comparator.comparing(Drift::name));
+        return found;
+    }
+
+    /** Also if somebody has changed it, and then gone back. Not if it has moved to the file of another source. */
+    private boolean isOfSource(Property present) {
+        Property imported = base.properties().get(present.name());
+        return marks.isMarked(present)
+                || (marks.isMarked(imported) && hasValue(imported, present.value()) && !takenOver.contains(present.name()));
+    }
+
+    /** The values of secrets are never compared. */
+    private boolean hasValue(@Nullable Property property, @Nullable String value) {
+        return property != null && !marks.names.isSecret(property.name()) && Objects.equals(property.value(), value);
+    }
+
+    /** @param absent names that the file has, and the store does not */
+    private List<Drift> removed(List<String> absent) {
+        List<Drift> found = new ArrayList<>();
+        long unexplained = lost;
+        // Earlier removals count at the first import, and if the last one has kept some. In all other cases it has accepted them.
+        boolean hasEarlierRemovals = marks.last == null || lost > 0;
+        for (String name : absent) {
+            Revision removal = lastChanges.get(name);
+            boolean isSinceBase = base.get(name).isPresent();
+            if (removal != null && !marks.source.hasMarked(removal.comment()) && (isSinceBase || hasEarlierRemovals)) {
+                found.add(new Drift(name, Drift.Kind.REMOVED,
+                        new Drift.Author(removal.revision(), removal.by(), removal.at(), removal.comment())));
+                unexplained -= isSinceBase ? 0 : 1;
+            }
+        }
+        if (unexplained > 0 && !marks.state.reaches(0)) {
+            absent.stream().filter(it -> !lastChanges.containsKey(it))
+                    .forEach(it -> found.add(new Drift(it, Drift.Kind.UNKNOWN, null)));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,198 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.NextPlanStep;
+import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+
+/**
+ * Makes planned changes on time, while this node leads. Without plans it does nothing. Thread-safe.
+ * <p>
+ * It needs no certainty that this node still leads: what it writes only succeeds if the plan is still there, and nobody has
+ * changed the property.
+ */
+public final class DuePlans {
+    /** The wall clock may be set meanwhile. */
+    private static final Duration WAIT_MAX = Duration.ofSeconds(5);
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final Supplier<PublishedState> state;
+    private final BooleanSupplier leads;
+    private final Supplier<Writer> writer;
+    private final Encryption encryption;
+    private final Supplier<Clocks> clocks;
+    private final IntSupplier stops;
+    private final Timer timer;
+    private @Nullable Instant nextCheck;
+    private boolean writing;
+    private boolean wasEmpty;
+    /** The stops of all nodes that this one has noticed, and the revision after the last one. */
+    private int stopsKnown;
+    private long revisionAfterStop;
+    /** Stored plans that could not be made just now: others must not wait for them. */
+    private final Set<String> postponed = new HashSet<>();
+
+    /** Why plans wait, as far as the log has it. */
+    private Set<String> logged = Set.of();
+
+    /** Calls a task once, on a thread that may block. */
+    @FunctionalInterface
+    public interface Timer {
+        void schedule(Duration delay, Runnable task);
+    }
+
+    /**
+     * @param state of this node
+     * @param leads whether this node is the leader
+     * @param writer needed for the first plan that is due
+     * @param stops as {@link io.quarkiverse.raftconfig.cluster.node.Node#stops}
+     */
+    public DuePlans(Supplier<PublishedState> state, BooleanSupplier leads, Supplier<Writer> writer, Encryption encryption,
+            Supplier<Clocks> clocks, IntSupplier stops, Timer timer) {
+        this.state = state;
+        this.leads = leads;
+        this.writer = writer;
+        this.encryption = encryption;
+        this.clocks = clocks;
+        this.stops = stops;
+        this.timer = timer;
+        this.wasEmpty = state.get().revision() == 0;
+    }
+
+    /** The state or the leader has changed. */
+    public synchronized void changed() {
+        PublishedState now = state.get();
+        boolean isFirst = wasEmpty && now.revision() > 0;
+        wasEmpty = now.revision() == 0;
+        if (!leads.getAsBoolean()) {
+            return;
+        } else if (isFirst) {
+            // It may be a backup, whose nodes stopped long ago.
+            revisionAfterStop = now.revision();
+        }
+        Duration next = writing ? null : NextPlanStep.next(now, clocks.get(), waiting(now));
+        if (next != null) {
+            checkAfter(revisionAfterStop > 0 ? Duration.ZERO : next);
+        }
+    }
+
+    /** The stored plans that this node can't make, because it can't decrypt what they need. Logs each reason once. */
+    private Set<String> waiting(PublishedState now) {
+        List<Property> unreadable = encryption.unreadableForPlans(now);
+        Set<String> reasons = unreadable.stream().map(encryption::whyNotMade).collect(Collectors.toSet());
+        reasons.stream().filter(it -> !logged.contains(it)).forEach(RaftConfigLog.LOG::planWaits);
+        logged = reasons;
+        return NextPlanStep.plannedWith(unreadable, now);
+    }
+
+    private void checkAfter(Duration delay) {
+        Instant now = clocks.get().wall();
+        Instant check = now.plus(delay.isNegative() ? Duration.ZERO : delay.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : delay);
+        Instant planned = nextCheck;
+        if (planned == null || check.isBefore(planned)) {
+            nextCheck = check;
+            // Rounded up, so that it is not too early.
+            timer.schedule(Duration.between(now, check).plusMillis(1), this::check);
+        }
+    }
+
+    private void check() {
+        NextPlanStep due;
+        synchronized (this) {
+            nextCheck = null;
+            if (writing || !leads.getAsBoolean()) {
+                return;
+            }
+            due = due(state.get(), clocks.get());
+            writing = due != null;
+            if (due == null && !postponed.isEmpty()) {
+                postponed.clear();
+                checkAfter(RETRY_AFTER);
+                return;
+            }
+        }
+        if (due == null) {
+            changed();
+        } else {
+            write(due);
+        }
+    }
+
+    private @Nullable NextPlanStep due(PublishedState now, Clocks time) {
+        if (stopsKnown != stops.getAsInt()) {
+            stopsKnown = stops.getAsInt();
+            revisionAfterStop = now.revision();
+        }
+        ClearState clear = encryption.clear(now);
+        NextPlanStep afterStop = revisionAfterStop == 0 ? null : clear.afterStop(time, revisionAfterStop);
+        if (afterStop != null) {
+            // Nothing is due before it. If it has just failed, it is repeated after a pause.
+            return postponed.isEmpty() ? afterStop : null;
+        }
+        revisionAfterStop = 0;
+        Set<String> without = new HashSet<>(postponed);
+        without.addAll(waiting(now));
+        // The clear state lacks the plans that this node can't decrypt.
+        NextPlanStep obsolete = NextPlanStep.obsolete(now, without);
+        return obsolete != null ? obsolete : clear.due(time, without);
+    }
+
+    private void write(NextPlanStep due) {
+        Write.Kind kind = due.kind() == null ? Write.Kind.UPKEEP
+                : due.kind() == PlannedChange.Kind.BEGIN ? Write.Kind.BEGIN : Write.Kind.END;
+        writer.get().write(Write.decoded(Write.Origin.LEADER, kind, due.transaction(), TIMEOUT)).subscribe().with(done -> {
+            if (due.droppedBecause() != null) {
+                RaftConfigLog.LOG.planDropped(String.join(", ", due.names()), due.droppedBecause());
+            }
+            written();
+        }, failure -> {
+            if (kind == Write.Kind.BEGIN && isNotAllowed(failure)) {
+                // The message has the rule, but not the value.
+                write(due.dropped(String.valueOf(failure.getMessage())));
+            } else if (failure instanceof RevisionMismatch
+                    && due.transaction().expectedRevision() == Transaction.ANY_REVISION) {
+                written();
+            } else {
+                postpone(due.transaction());
+            }
+        });
+    }
+
+    /** Whether no retry can succeed. */
+    private static boolean isNotAllowed(Throwable failure) {
+        return failure instanceof Refused
+                || (failure instanceof LimitExceeded limit && limit.kind() == LimitExceeded.Kind.TOO_LARGE);
+    }
+
+    private synchronized void postpone(Transaction due) {
+        due.changes().stream().map(Transaction.Change::name).filter(Plans::isPlan).forEach(postponed::add);
+        written();
+    }
+
+    private synchronized void written() {
+        writing = false;
+        changed();
+    }
+}

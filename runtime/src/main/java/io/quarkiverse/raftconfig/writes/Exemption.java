@@ -1,0 +1,41 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+
+/** What an administrator can leave out in an emergency, with a reason. */
+enum Exemption {
+    FROM_TRIAL("without a trial", "trial=none", "why the value can't be tried first"),
+    FROM_APPROVAL("without approval", "approval=none", "why nobody can approve the change first");
+
+    /** Begins the comment. */
+    private final String without;
+    private final String parameter;
+    /** What the reason must say. */
+    private final String why;
+
+    Exemption(String without, String parameter, String why) {
+        this.without = without;
+        this.parameter = parameter;
+        this.why = why;
+    }
+
+    /**
+     * The same write, with a comment that says what was left out.
+     *
+     * @param names of the properties that need it
+     */
+    Write granted(Write write, List<String> names) {
+        write.rights().requireAdmin("a write " + without + " of " + PropertyName.shortened(names, name -> name));
+        String reason = write.transaction().comment();
+        int lengthMax = WriteOptions.COMMENT_LENGTH_MAX - without.length() - 2;
+        if (reason == null || reason.isBlank()) {
+            throw RejectedWrite.invalid("comment", "is required with " + parameter + ": " + why);
+        } else if (reason.length() > lengthMax) {
+            throw RejectedWrite.invalid("comment", "must have at most " + lengthMax + " characters with " + parameter);
+        }
+        return write.with(write.transaction().commented(without + ": " + reason));
+    }
+}

@@ -1,0 +1,71 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/** {@link Rule#OTHER_APPLICATIONS}: what they are asked about a write. */
+final class Inquiries {
+    private Inquiries() {
+    }
+
+    /** @param isSecret true for the names whose values the other applications must not get */
+    static Inquiry of(Write write, Basis basis, Predicate<String> isSecret) {
+        long proposal = write.target() instanceof Target.OpenProposal open ? open.revision() : 0;
+        return of(topic(write, basis), proposal, write, basis, isSecret);
+    }
+
+    /** Asks whether they could start, with no exception for a return to an earlier state. */
+    static Inquiry ofStart(Write write, Basis basis, Predicate<String> isSecret) {
+        return of(Inquiry.Topic.NEXT_START, 0, write, basis, isSecret);
+    }
+
+    private static Inquiry of(Inquiry.Topic topic, long proposal, Write write, Basis basis, Predicate<String> isSecret) {
+        Transaction transaction = write.transaction();
+        boolean comparesFail = comparesFail(transaction, basis);
+        List<Change> changes = Stream.concat((comparesFail ? transaction.otherwise() : transaction.changes()).stream(),
+                write.internal().stream().filter(it -> Plans.isPlan(it.name()))).toList();
+        List<Change> otherwise = comparesFail ? transaction.changes() : transaction.otherwise();
+        // Of a plan, only the name matters.
+        SortedSet<String> hidden = Stream.concat(changes.stream(), otherwise.stream()).map(Change::name)
+                .filter(name -> InternalNames.contain(name) || isSecret.test(name))
+                .collect(Collectors.toCollection(TreeSet::new));
+        return new Inquiry(topic, basis.stored().revision(), sent(changes, hidden), sent(otherwise, hidden), hidden,
+                write.schedule().until() != null, proposal);
+    }
+
+    static boolean comparesFail(Transaction transaction, Basis basis) {
+        return !transaction.compares().isEmpty() && basis.preview(transaction) instanceof Outcome.Applied outcome
+                && !outcome.succeeded();
+    }
+
+    /** The other applications make the checks that the {@link Policy} requires of this one. */
+    private static Inquiry.Topic topic(Write write, Basis basis) {
+        if (write.kind() == Write.Kind.ROLLBACK || Undo.restoresState(write, basis)) {
+            return Inquiry.Topic.TYPES;
+        } else if (write.origin() == Write.Origin.FOLLOWER) {
+            return Undo.goesBack(write, basis) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.NEW_VALUES;
+        } else if (write.kind() == Write.Kind.CHANGE || write.kind() == Write.Kind.IMPORT) {
+            return Inquiry.Topic.NEW_VALUES;
+        }
+        return Policy.requires(Rule.NEXT_START, write) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.TYPES;
+    }
+
+    private static List<Change> sent(List<Change> changes, Set<String> hidden) {
+        return changes.stream().map(it -> new Change(it.name(),
+                it.value() != null && hidden.contains(it.name()) ? SecretWrites.PLACEHOLDER : it.value(), Expectation.none()))
+                .toList();
+    }
+}

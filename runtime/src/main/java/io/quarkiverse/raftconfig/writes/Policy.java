@@ -1,0 +1,73 @@
+package io.quarkiverse.raftconfig.writes;
+
+import static io.quarkiverse.raftconfig.writes.Rule.APPROVAL;
+import static io.quarkiverse.raftconfig.writes.Rule.CONDITIONS;
+import static io.quarkiverse.raftconfig.writes.Rule.DRIFT;
+import static io.quarkiverse.raftconfig.writes.Rule.IF_MATCH;
+import static io.quarkiverse.raftconfig.writes.Rule.KNOWN_NAMES;
+import static io.quarkiverse.raftconfig.writes.Rule.NAMES;
+import static io.quarkiverse.raftconfig.writes.Rule.NEW_VALUES;
+import static io.quarkiverse.raftconfig.writes.Rule.NEXT_START;
+import static io.quarkiverse.raftconfig.writes.Rule.OTHER_APPLICATIONS;
+import static io.quarkiverse.raftconfig.writes.Rule.PLANNABLE;
+import static io.quarkiverse.raftconfig.writes.Rule.PROPOSABLE;
+import static io.quarkiverse.raftconfig.writes.Rule.REMOVALS;
+import static io.quarkiverse.raftconfig.writes.Rule.REQUIRED_TRIAL;
+import static io.quarkiverse.raftconfig.writes.Rule.RESERVED_NAMES;
+import static io.quarkiverse.raftconfig.writes.Rule.RIGHTS;
+import static io.quarkiverse.raftconfig.writes.Rule.SIZE;
+import static io.quarkiverse.raftconfig.writes.Rule.TIMES;
+import static io.quarkiverse.raftconfig.writes.Rule.TRIABLE;
+import static io.quarkiverse.raftconfig.writes.Rule.TYPES;
+import static io.quarkiverse.raftconfig.writes.Rule.USED_NAMES;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Which rules a write must pass. Their order is that of the errors that clients see. {@code docs/architecture.md} has the same
+ * table, and {@code PolicyTest} compares them.
+ */
+final class Policy {
+
+    /** Whatever the kind: to a member, a rollback that was sent as a transaction looks like any other. */
+    private static final List<Rule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES);
+    /** The application's own code may write what people may not. */
+    private static final Set<Rule> ONLY_OVER_HTTP = EnumSet.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS,
+            DRIFT, REMOVALS, KNOWN_NAMES, USED_NAMES);
+
+    private Policy() {
+    }
+
+    static List<Rule> of(Write.Kind kind, Write.Origin origin) {
+        return switch (origin) {
+            case HTTP -> of(kind);
+            case JAVA, LEADER -> of(kind).stream().filter(it -> !ONLY_OVER_HTTP.contains(it)).toList();
+            case FOLLOWER -> OF_FOLLOWERS;
+        };
+    }
+
+    private static List<Rule> of(Write.Kind kind) {
+        return switch (kind) {
+            case CHANGE -> List.of(TIMES, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
+                    CONDITIONS, PLANNABLE, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, TRIABLE);
+            case IMPORT -> List.of(REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, IF_MATCH, PROPOSABLE, SIZE, NEW_VALUES, CONDITIONS,
+                    DRIFT, REMOVALS, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES);
+            case APPROVAL -> List.of(TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, OTHER_APPLICATIONS);
+            case BEGIN -> List.of(SIZE, NEW_VALUES, NEXT_START, OTHER_APPLICATIONS);
+            // Going back needs no mapping that has the name.
+            case UNDO -> List.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, NEXT_START,
+                    OTHER_APPLICATIONS, TRIABLE);
+            case ROLLBACK -> List.of(SIZE, TYPES, IF_MATCH, RIGHTS, APPROVAL, PROPOSABLE, OTHER_APPLICATIONS);
+            case RESTORE -> List.of(SIZE, TYPES);
+            case CANCEL -> List.of(APPROVAL, PROPOSABLE);
+            // A temporary value must end, even if its earlier value is not allowed any more.
+            case END, UPKEEP -> List.of();
+        };
+    }
+
+    static boolean requires(Rule rule, Write write) {
+        return of(write.kind(), write.origin()).contains(rule);
+    }
+}

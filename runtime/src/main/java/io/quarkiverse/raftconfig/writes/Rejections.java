@@ -1,0 +1,57 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.RaftConfigException;
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.RevisionCompacted;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+
+/** The exceptions of the Java API with which a write is rejected. */
+final class Rejections {
+    private Rejections() {
+    }
+
+    /** @throws Refused unless there are none */
+    static void refuse(List<Violation> violations) {
+        if (!violations.isEmpty()) {
+            throw new Refused(violations);
+        }
+    }
+
+    static Refused refused(String name, String message) {
+        return new Refused(List.of(new Violation(PropertyName.printable(name), message)));
+    }
+
+    /** For the compares that a plan or a proposal has added to a write. */
+    static RevisionMismatch compareFailed(Transaction command, Outcome.Applied outcome) {
+        return new RevisionMismatch(InternalNames.propertyOf(command.compares().get(0).name()), outcome.revision());
+    }
+
+    static Refused keyReused() {
+        return refused("Idempotency-Key", "was already used for another write: use a new key");
+    }
+
+    /** @throws RaftConfigException if the state has rejected {@code command} */
+    static void throwIfRejected(Outcome outcome, StampedCommand command) {
+        if (outcome instanceof Outcome.Mismatch mismatch) {
+            throw new RevisionMismatch(InternalNames.propertyOf(mismatch.name()), mismatch.currentRevision());
+        } else if (outcome instanceof Outcome.Compacted compacted && command instanceof Rollback rollback) {
+            throw new RevisionCompacted(rollback.toRevision(), compacted.oldestRevision());
+        } else if (outcome instanceof Outcome.KeysExhausted) {
+            throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, "all idempotency keys are in use "
+                    + "(quarkus.raft-config.idempotency.keys). Retry when some have expired "
+                    + "(quarkus.raft-config.idempotency.age)");
+        } else if (!(outcome instanceof Outcome.Applied || outcome instanceof Outcome.RolledBack)) {
+            throw new AssertionError("unhandled outcome: " + outcome);
+        }
+    }
+}

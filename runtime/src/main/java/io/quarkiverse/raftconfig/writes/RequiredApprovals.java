@@ -1,0 +1,52 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/** {@link Rule#APPROVAL} and {@link Rule#PROPOSABLE}: a write of properties in {@code names.approval} becomes a proposal. */
+record RequiredApprovals(NameRules names) {
+    /** The same write, to be proposed if it must be. If an administrator leaves out the approval, the comment says so. */
+    Write checked(Write write) {
+        // To cancel an end makes the present value permanent. To cancel a begin changes nothing.
+        boolean cancelsBegin = write.kind() == Write.Kind.CANCEL
+                && write.internal().stream().noneMatch(it -> Plans.isEnd(it.name()));
+        if (!names.haveApprovals() || cancelsBegin) {
+            return write;
+        }
+        List<String> listed = write.concerned().map(Change::name).filter(names::needsApproval).distinct().toList();
+        if (listed.isEmpty()) {
+            return write;
+        } else if (!write.is(Write.Option.WITHOUT_APPROVAL)) {
+            // A dry run shows which changes need it.
+            return write.with(Write.Option.PROPOSED, !write.is(Write.Option.DRY_RUN));
+        }
+        Write explained = Exemption.FROM_APPROVAL.granted(write, listed);
+        if (!write.is(Write.Option.DRY_RUN)) {
+            Audit.done(write.transaction().by(), "writes without approval: " + PropertyName.shortened(listed, name -> name));
+        }
+        return explained;
+    }
+
+    static void checkProposable(Write write) {
+        if (!write.is(Write.Option.PROPOSED)) {
+            return;
+        }
+        Transaction transaction = write.transaction();
+        TrialBeforeWrite trial = write.trial();
+        if (transaction.by().isEmpty()) {
+            throw new RejectedWrite(RejectedWrite.Reason.NO_AUTHOR,
+                    "A change that a second person approves needs an author, but the caller has no name");
+        } else if (!transaction.compares().isEmpty() || !transaction.otherwise().isEmpty()) {
+            throw Rejections.refused("compare", "is not possible for changes that a second person must approve "
+                    + "(quarkus.raft-config.names.approval or names.application-approval). Send the changes without it");
+        } else if (trial != null && (trial.leavesOut() || trial.acceptsUnjudged())) {
+            throw RejectedWrite.invalid(trial.leavesOut() ? "leaveOut" : "unjudged",
+                    "must be sent with the approval, because the trial begins then");
+        }
+    }
+}

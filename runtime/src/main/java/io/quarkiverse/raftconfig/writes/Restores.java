@@ -1,0 +1,92 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.NoLeader;
+import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.properties.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.FormerClusters;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.RestorePart;
+import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+
+/** Sends a backup that has passed its rules to an empty cluster, in parts. It is restored completely or not at all. */
+record Restores(NodeCalls calls, WriteValidator validator) {
+    /**
+     * @param state the current one
+     * @return only the last part can fail with {@link OutcomeUnknown}: nothing is restored before it
+     */
+    CompletableFuture<Written> restore(Backup backup, Attempt attempt, PublishedState state) {
+        if (!state.isFresh()) {
+            throw new ConflictException(text(Outcome.NotRestored.Reason.NOT_FRESH) + ": it is at revision " + state.revision());
+        }
+        NodeStatus status = calls.node().status();
+        int level = levelNeededFor(backup.state());
+        if (!status.reads(level)) {
+            throw new ConflictException("the backup comes from a cluster at feature level " + level
+                    + ". This cluster is at a lower level, so its members may run a version that can't read the backup. "
+                    + "Update all members and raise the level (PUT /feature-level with {\"level\": " + level
+                    + "}), then restore again");
+        }
+        FormerClusters replaced = status.reads(FeatureLevel.FORMER_CLUSTERS)
+                ? backup.state().formerClusters().with(backup.clusterId())
+                : FormerClusters.NONE;
+        List<RestorePart> parts = backup.with(replaced).parts(UUID.randomUUID().toString());
+        String full = new StoreCapacity(validator.limits().store()).refusal(parts.get(0), state);
+        if (full != null) {
+            throw new LimitExceeded(LimitExceeded.Kind.STORE_FULL, full);
+        }
+        return attempt.write.is(Write.Option.DRY_RUN)
+                ? CompletableFuture.completedFuture(Written.of(new Outcome.Restored(backup.revision())))
+                : put(parts, 0, attempt);
+    }
+
+    /** So that every member can read {@code state} in a snapshot. */
+    private static int levelNeededFor(PublishedState state) {
+        if (Plans.areOfState(state)) {
+            return FeatureLevel.PLANS_OF_STATE;
+        } else if (!Proposal.in(state).isEmpty()) {
+            return FeatureLevel.PROPOSALS;
+        } else if (state.hasEncryptedValues()) {
+            return FeatureLevel.ENCRYPTED_VALUES;
+        }
+        return state.hasShownTimes() ? FeatureLevel.SHOWN_TIMES : FeatureLevel.FIRST;
+    }
+
+    /** Sends the part with this number and those after it. */
+    private CompletableFuture<Written> put(List<RestorePart> parts, int number, Attempt attempt) {
+        boolean last = number == parts.size() - 1;
+        return calls.proposing(parts.get(number), attempt.deadline, attempt::judged).exceptionally(failure -> {
+            RuntimeException cause = NodeCalls.apiException(failure);
+            throw last || !(cause instanceof OutcomeUnknown) ? cause
+                    : new NoLeader(cause.getMessage() + "; nothing was restored, because not all parts were sent");
+        }).thenComposeAsync(outcome -> {
+            if (outcome instanceof Outcome.Restored) {
+                validator.encryption().broughtBack("the restored backup", calls.node().state());
+                return CompletableFuture.completedFuture(Written.of(outcome));
+            } else if (outcome instanceof Outcome.NotRestored not) {
+                throw new ConflictException(text(not.reason()));
+            } else if (last) {
+                throw new IllegalStateException("the last part of a restore was answered with " + outcome);
+            }
+            return put(parts, number + 1, attempt);
+        }, attempt.others);
+    }
+
+    private static String text(Outcome.NotRestored.Reason reason) {
+        return switch (reason) {
+            case NOT_FRESH -> "a backup can only be restored into an empty cluster, and this cluster already has data";
+            case INTERRUPTED -> "another restore was started, which ended this one";
+            case MALFORMED -> "the backup can't be read";
+        };
+    }
+}

@@ -1,0 +1,111 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+
+/** The reverse of {@link Encoding}: turns the outcome of a command into the result of the write that the caller meant. */
+final class Results {
+    private Results() {
+    }
+
+    /**
+     * @param outcome the state has accepted the command, or would accept it
+     * @param before the basis of the write
+     * @param after a state that has the outcome
+     */
+    static Written of(Write write, Outcome outcome, Basis before, VisibleState after) {
+        if (write.target() instanceof Target.EarlierRevision to && !write.is(Write.Option.PROPOSED)) {
+            Outcome.RolledBack done = outcome instanceof Outcome.Applied applied
+                    ? new Outcome.RolledBack(applied.revision(), write.concerned().findAny().isPresent(), applied.repeated())
+                    : (Outcome.RolledBack) outcome;
+            return write.is(Write.Option.DRY_RUN) ? ofDryRun(done, to, before) : ofRollback(done, after);
+        }
+        Outcome.Applied applied = (Outcome.Applied) outcome;
+        if (write.is(Write.Option.PROPOSED)) {
+            List<Property> parts = applied.results().stream().map(Outcome.Result::property).filter(Objects::nonNull).toList();
+            Proposal made = parts.isEmpty() ? after.proposalMadeAt(applied.revision()) : Proposal.in(parts).get(0);
+            return Written.of(Objects.requireNonNull(made, "a proposal in the history"), applied.repeated());
+        }
+        List<Outcome.Result> results = results(write, applied, before);
+        return Written.of(new Outcome.Applied(applied.revision(), applied.succeeded(), results, applied.repeated()))
+                .cancelling(cancelled(write, applied, before, after));
+    }
+
+    static Written ofRollback(Outcome.RolledBack outcome, VisibleState after) {
+        Revision made = outcome.revision() < after.oldestRevision() ? null : after.findRevision(outcome.revision());
+        return Written.of(outcome, !outcome.changed() ? List.of() : made == null ? null : made.changes(),
+                outcome.changed() && made != null ? after.planEvents(outcome.revision()) : List.of());
+    }
+
+    private static Written ofDryRun(Outcome.RolledBack outcome, Target.EarlierRevision to, Basis before) {
+        List<PropertyChange> changes = List.copyOf(before.stored().back(to.revision(), to.prefix(), before.now()));
+        Revision preview = new Revision(outcome.revision(), "", before.now().wall(), null, changes);
+        return Written.of(outcome, InternalNames.without(changes), PlanEvent.in(preview, before.now().logMillis()));
+    }
+
+    /** Those of properties only. */
+    static List<Outcome.Result> results(Write write, Outcome.Applied outcome, Basis before) {
+        if (!write.schedule().isLater() || !outcome.tellsAll()) {
+            return outcome.results().stream().filter(it -> !InternalNames.contain(it.name())).toList();
+        }
+        Map<String, Property> plans = new HashMap<>();
+        outcome.results().stream().map(Outcome.Result::property).filter(Objects::nonNull)
+                .forEach(it -> plans.put(Plans.nameOf(it.name()), it));
+        return write.transaction().changes().stream().map(change -> {
+            Property plan = plans.get(change.name());
+            return plan == null ? new Outcome.Result(change.name(), null, false)
+                    : planned(change, new Revision(plan.revision(), plan.modifiedBy(), plan.modifiedAt(), plan.comment(),
+                            List.of()), before.stored().find(change.name()));
+        }).toList();
+    }
+
+    /**
+     * The property as planned, with the version that it has until then: 0 if it does not exist.
+     *
+     * @param plan the revision that has planned {@code change}
+     * @param now the property before the plan is made
+     */
+    static Outcome.Result planned(Change change, Revision plan, @Nullable Property now) {
+        Property planned = change.value() == null ? null
+                : new Property(change.name(), change.value(), plan.revision(), now == null ? 0 : now.createdRevision(),
+                        now == null ? 0 : now.version(), plan.by(), plan.at(), plan.comment());
+        return new Outcome.Result(change.name(), planned, true);
+    }
+
+    /** A later write of a property cancels what is planned for it; a new end only replaces the earlier one. */
+    private static List<PlannedChange> cancelled(Write write, Outcome.Applied outcome, Basis before, VisibleState after) {
+        if (write.target() instanceof Target.PlanOfProperty plan) {
+            return Stream.ofNullable(before.visible().planOf(plan.name())).toList();
+        }
+        Set<String> changed = outcome.results().stream().filter(it -> it.property() != null || it.existed())
+                .map(it -> Plans.nameOf(it.name())).collect(Collectors.toSet());
+        if (outcome.repeated() || changed.isEmpty()) {
+            return List.of();
+        }
+        // The basis may lag behind, and the history lacks plans of lower feature levels, which the leader removes later.
+        Stream<PlanEvent> events = write.is(Write.Option.DRY_RUN) || outcome.revision() < after.oldestRevision()
+                ? Stream.empty()
+                : after.planEvents(outcome.revision()).stream().filter(it -> it.type() == PlanEvent.Type.CANCELLED);
+        return Stream.concat(before.visible().plansOf(changed).stream(), events.map(PlanEvent::plan)).distinct()
+                .filter(it -> write.schedule().isNow() || it.kind() != PlannedChange.Kind.END).toList();
+    }
+}

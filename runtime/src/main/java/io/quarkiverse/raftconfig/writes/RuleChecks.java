@@ -1,0 +1,235 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.cluster.follow.Verdicts;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+
+/** The code of each {@link Rule}: the short ones are here, the others have a class. */
+final class RuleChecks {
+    /** A stored plan has four digits for the year. */
+    private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
+
+    private final WriteValidator validator;
+    private final RequiredTrials trials;
+    private final RequiredApprovals approvals;
+    private final StartAfterWrite nextStart;
+
+    RuleChecks(WriteValidator validator) {
+        this.validator = validator;
+        this.trials = new RequiredTrials(validator);
+        this.approvals = new RequiredApprovals(validator.names());
+        this.nextStart = new StartAfterWrite(validator.values());
+    }
+
+    /** Throws if {@code write} violates {@code rule}. Returns the write, to which the rule may have added something. */
+    Write apply(Rule rule, Write write, Basis basis, Verdicts verdicts) {
+        UsageRules usage = new UsageRules(validator, write, basis, verdicts);
+        return switch (rule) {
+            case TIMES -> passing(write, () -> checkTimes(write, basis));
+            case IF_MATCH -> guarded(write);
+            case REQUIRED_TRIAL -> trials.checked(write, basis.visible());
+            case APPROVAL -> approvals.checked(write);
+            case RESERVED_NAMES -> passing(write, () -> refuseReservedNames(write));
+            case PROPOSABLE -> passing(write, () -> RequiredApprovals.checkProposable(write));
+            case SIZE -> passing(write, () -> validator.checkSizes(write));
+            case NAMES -> passing(write, () -> validator.checkNames(write));
+            case TYPES -> passing(write, () -> validator.checkTypes(write));
+            case NEW_VALUES -> passing(write, () -> validator.checkNewValues(write));
+            case RIGHTS -> passing(write,
+                    () -> write.rights().requireWrite(write.concerned().map(Change::name).distinct().toList()));
+            case CONDITIONS -> passing(write, () -> checkConditions(write, basis));
+            case DRIFT -> passing(write, () -> DriftSearch.check(write, basis));
+            case REMOVALS -> passing(write, () -> checkRemovals(write));
+            case PLANNABLE -> passing(write, () -> checkPlannable(write, basis));
+            case NEXT_START -> passing(write, () -> nextStart.check(write, basis));
+            // It needs the network, so it is a step of the Writer.
+            case OTHER_APPLICATIONS -> write;
+            case KNOWN_NAMES -> passing(write, usage::checkKnown);
+            case USED_NAMES -> passing(write, usage::checkUsed);
+            case TRIABLE -> passing(write, usage::checkTriable);
+        };
+    }
+
+    private static Write passing(Write write, Runnable check) {
+        check.run();
+        return write;
+    }
+
+    /** Whether the rules of {@code write} need the current state: this node may lag behind. */
+    boolean needCurrentState(Write write) {
+        return Policy.of(write.kind(), write.origin()).stream().anyMatch(rule -> switch (rule) {
+            case CONDITIONS -> write.transaction().changes().stream().anyMatch(it -> isGuard(it, write));
+            case PLANNABLE -> !write.schedule().isNow();
+            case NEXT_START -> nextStart.mayReject(write);
+            case TIMES, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NAMES, TYPES, NEW_VALUES, RIGHTS,
+                    DRIFT, REMOVALS, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES, TRIABLE ->
+                false;
+        });
+    }
+
+    private static void checkTimes(Write write, Basis basis) {
+        if (!write.schedule().isNow() && !write.transaction().compares().isEmpty()) {
+            throw Rejections.refused(write.schedule().isLater() ? "at" : "until",
+                    "is not possible for a transaction with a comparison");
+        } else if (!write.schedule().isNow() && write.transaction().idempotencyKey() == null) {
+            requireFuture(write, basis);
+        }
+    }
+
+    private static void requireFuture(Write write, Basis basis) {
+        Schedule schedule = write.schedule();
+        boolean isHttp = write.origin() == Write.Origin.HTTP;
+        TrialBeforeWrite trial = isHttp ? write.trial() : null;
+        Instant now = trial == null ? basis.now().wall() : basis.now().wall().plus(trial.duration());
+        Instant begin = schedule.begin(now);
+        Instant end = schedule.until() == null ? null : schedule.until().from(begin);
+        String future = isHttp ? "must be in the future" : "must be a time in the future";
+        if (schedule.isLater() && !begin.isAfter(now)) {
+            throw tooLate(write, "at", future);
+        } else if (end != null && !end.isAfter(begin)) {
+            throw tooLate(write, "until",
+                    schedule.isLater() ? "must be later than at" : trial == null ? future : "must be after the trial");
+        } else if ((end == null ? begin : end).isAfter(LATEST)) {
+            throw Rejections.refused(begin.isAfter(LATEST) ? "at" : "until", "must be before the year 10000");
+        }
+    }
+
+    private static RuntimeException tooLate(Write write, String field, String message) {
+        if (write.target() instanceof Target.OpenProposal proposal) {
+            return new ConflictException("It is too late for proposal " + proposal.revision() + ": " + field + " " + message
+                    + ". Propose the change again");
+        }
+        return write.origin() == Write.Origin.HTTP ? RejectedWrite.invalid(field, message) : Rejections.refused(field, message);
+    }
+
+    /**
+     * Without {@code If-Match}, a secret can only be created and not overwritten, because the client can't have read its value.
+     * An expectation also covers a secret that is created while this write is in progress.
+     */
+    private Write guarded(Write write) {
+        if (!write.is(Write.Option.UNCONDITIONAL)) {
+            return write;
+        } else if (write.kind() == Write.Kind.IMPORT) {
+            throw new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, "An import must name the revision that the file is "
+                    + "based on: send the ETag of the export or of GET /properties as If-Match");
+        }
+        Change secret = write.concerned().filter(this::putsSecret).findFirst().orElse(null);
+        if (secret == null) {
+            return write;
+        } else if (write.kind() == Write.Kind.ROLLBACK) {
+            throw new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, secret.name() + " is secret. To restore its value, send "
+                    + "the ETag of GET /properties as If-Match, or If-Match: *");
+        }
+        // A compare shows that the client knows the secret, but only if the compare holds.
+        Transaction transaction = write.transaction();
+        Set<String> compared = transaction.compares().stream().map(Compare::name).collect(Collectors.toSet());
+        return write.with(transaction.with(
+                transaction.changes().stream().map(it -> compared.contains(it.name()) ? it : guarded(it)).toList(),
+                transaction.otherwise().stream().map(this::guarded).toList()));
+    }
+
+    private Change guarded(Change change) {
+        return putsSecret(change) ? new Change(change.name(), change.value(), Expectation.absent()) : change;
+    }
+
+    private boolean putsSecret(Change change) {
+        return change.value() != null && validator.names().isSecret(change.name());
+    }
+
+    /** Whether {@link Rule#IF_MATCH} has added the expectation of {@code change}. */
+    private static boolean isGuard(Change change, Write write) {
+        return write.is(Write.Option.UNCONDITIONAL) && write.target() == null
+                && change.expectation() instanceof Expectation.Absent;
+    }
+
+    /** The same failure, unless {@link Rule#IF_MATCH} has caused it: then the caller learns how to overwrite the secret. */
+    Throwable explained(Throwable failure, Write write) {
+        return failure instanceof RevisionMismatch mismatch
+                && write.changes().anyMatch(it -> it.name().equals(mismatch.name()) && isGuard(it, write) && putsSecret(it))
+                        ? new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, mismatch.getMessage()
+                                + ", and is secret. To overwrite it, send its ETag as If-Match, or If-Match: *")
+                        : failure;
+    }
+
+    /** An import may have plans, because older exports have them. */
+    private static void refuseReservedNames(Write write) {
+        List<String> names = write.changes().map(Change::name).filter(InternalNames::contain).toList();
+        if (write.origin() == Write.Origin.HTTP) {
+            Rejections.refuse(names.stream().filter(Proposal::isStored).map(it -> new Violation(PropertyName.printable(it),
+                    "is a part of a proposal. GET /proposals lists it. Approve it with POST /proposals/{revision}/approval, "
+                            + "or end it with DELETE /proposals/{revision}"))
+                    .toList());
+        }
+        if (write.kind() != Write.Kind.IMPORT) {
+            Rejections.refuse(names.stream().map(it -> new Violation(PropertyName.printable(it),
+                    "is reserved for planned changes and proposals. Write "
+                            + PropertyName.printable(InternalNames.propertyOf(it))
+                            + " instead, with ?at= or ?until= (in Java, withAt or withUntil) to plan its change"))
+                    .toList());
+        }
+    }
+
+    /** The state checks them again, and those of all other writes, when it applies the write. */
+    private static void checkConditions(Write write, Basis basis) {
+        Transaction transaction = write.transaction();
+        if (write.kind() == Write.Kind.IMPORT) {
+            boolean isSentInVain = transaction.idempotencyKey() == null || transaction.changes().isEmpty();
+            long expected = transaction.expectedRevision();
+            if (isSentInVain && expected != Transaction.ANY_REVISION && expected != basis.stored().revision()) {
+                throw new RevisionMismatch(Outcome.WHOLE_STATE, basis.stored().revision());
+            }
+        } else if (!write.schedule().isNow() || transaction.changes().stream().anyMatch(it -> isGuard(it, write))) {
+            Rejections.throwIfRejected(basis.preview(transaction), transaction);
+        }
+    }
+
+    private static void checkRemovals(Write write) {
+        List<Change> removals = write.changes().filter(it -> it.value() == null).toList();
+        if (removals.size() > write.guards().removalsMax()) {
+            throw Rejections.refused("maxRemovals", "is " + write.guards().removalsMax() + ", but the import would remove "
+                    + removals.size() + ": " + PropertyName.shortened(removals, Change::name)
+                    + ". Check the file, or raise maxRemovals");
+        }
+    }
+
+    private static void checkPlannable(Write write, Basis basis) {
+        if (write.schedule().isNow()) {
+            return;
+        } else if (write.transaction().idempotencyKey() != null) {
+            // Only now is it known not to be a retry, whose times may be over.
+            requireFuture(write, basis);
+        }
+        for (Change change : write.transaction().changes()) {
+            // A property has one plan, and a begin would replace the end.
+            PlannedChange planned = basis.visible().planOf(change.name());
+            if (write.schedule().isLater() && planned != null && planned.kind() == PlannedChange.Kind.END) {
+                throw Rejections.refused(change.name(), "has a value that ends at " + planned.at()
+                        + ". No other change can be planned before that: wait, or cancel the end");
+            }
+            // Otherwise it would count as absent, and the end would remove it.
+            for (Property needed : Plans.withItsPlan(basis.stored(), change.name())) {
+                if (basis.encryption().clear(needed) == null) {
+                    throw Rejections.refused(change.name(), "can't be planned, because its earlier value "
+                            + basis.encryption().whyUnreadable(needed.value()));
+                }
+            }
+        }
+    }
+
+}

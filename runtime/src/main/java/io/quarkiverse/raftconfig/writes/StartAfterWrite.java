@@ -1,0 +1,81 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/**
+ * {@link Rule#NEXT_START}: rejects a write if the application on this node could start before it, but not after it. The time
+ * after the planned ends counts too.
+ */
+public record StartAfterWrite(ApplicationChecks values) {
+    private static final String AFTER_ENDS = ". This concerns the time after the planned end of a temporary value: see GET /plans";
+
+    boolean mayReject(Write write) {
+        return write.changes().filter(it -> !InternalNames.contain(it.name())).anyMatch(values::mayPreventNextStart);
+    }
+
+    /** May block. */
+    void check(Write write, Basis basis) {
+        List<Violation> problems = write.kind() == Write.Kind.UNDO && Undo.restoresState(write, basis) ? List.of()
+                : problems(write, basis, true);
+        if (problems.isEmpty()) {
+            return;
+        }
+        // A follower may be in wrong hands, so it does not learn what the application declares.
+        throw new Refused(write.origin() != Write.Origin.FOLLOWER ? problems
+                : problems.stream().map(it -> new Violation(it.name(),
+                        "would keep the application of the members from starting after this write")).distinct().toList());
+    }
+
+    /** Also for a write that may prevent the start. May block. */
+    List<Violation> problems(Write write, Basis basis) {
+        return problems(write, basis, false);
+    }
+
+    private List<Violation> problems(Write write, Basis basis, boolean exemptsRollback) {
+        Transaction transaction = write.transaction();
+        if (!mayReject(write) || !(basis.preview(transaction) instanceof Outcome.Applied outcome)) {
+            return List.of();
+        }
+        List<Change> changes = new ArrayList<>(outcome.succeeded() ? transaction.changes() : transaction.otherwise());
+        changes.addAll(write.internal());
+        boolean isTemporary = write.schedule().until() != null;
+        ClearState state = basis.clear();
+        List<Violation> problems = problems(changes, isTemporary, state);
+        return exemptsRollback && !problems.isEmpty() && write.target() instanceof Target.OpenProposal proposal
+                && isProposedRollback(proposal.revision(), changes, isTemporary, state) ? List.of() : problems;
+    }
+
+    /** A proposal does not store its kind. If it broke this rule when it was made, it is a rollback: others were rejected. */
+    public boolean isProposedRollback(long proposal, List<Change> changes, boolean isTemporary, ClearState state) {
+        return state.reaches(proposal) && !problems(changes, isTemporary, state.asOf(proposal)).isEmpty();
+    }
+
+    /**
+     * What would keep the application from starting after {@code changes}. May block.
+     *
+     * @param changes may store the ends of some of them
+     * @param isTemporary whether all of them end
+     */
+    public List<Violation> problems(List<Change> changes, boolean isTemporary, ClearState state) {
+        List<Violation> now = values.problemsOfNextStart(
+                changes.stream().filter(it -> !InternalNames.contain(it.name())).toList(), state.after(List.of()));
+        List<Change> ends = !now.isEmpty() || isTemporary ? List.of()
+                : state.plans().stream().filter(it -> it.kind() == PlannedChange.Kind.END)
+                        .map(it -> new Change(it.name(), it.value(), Expectation.none())).toList();
+        return ends.isEmpty() ? now
+                : values.problemsOfNextStart(Plans.permanent(changes), state.after(ends)).stream()
+                        .map(it -> new Violation(it.name(), it.message() + AFTER_ENDS)).toList();
+    }
+}

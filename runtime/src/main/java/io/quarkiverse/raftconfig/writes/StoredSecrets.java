@@ -1,0 +1,134 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
+import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption.Choice;
+import io.quarkiverse.raftconfig.properties.secrets.ValueKey;
+import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+
+/**
+ * Encrypts stored secrets that are in clear text or encrypted with an old key. Then it deletes the history, the old log and old
+ * snapshots, because they still have the old values. A secret that is written meanwhile keeps its new value.
+ * <p>
+ * No value changes for an application, so this is no {@link Write}, and has no rules.
+ */
+public record StoredSecrets(NodeCalls calls, Encryption encryption) {
+    /** The most bytes of encrypted values in one transaction. */
+    private static final long BYTES_MAX = 4 << 20;
+
+    /**
+     * @param count how many secrets were encrypted; 0 if all were encrypted before
+     * @param revision the revision of the store afterwards
+     */
+    public record Done(int count, long revision) {
+    }
+
+    /**
+     * Fails with a {@link ConflictException} if {@code secrets.key} is not set, or can't be used yet.
+     *
+     * @param by the caller; empty if unknown
+     */
+    public CompletableFuture<Done> encrypt(String by, Duration timeout) {
+        return encrypt(by, 0, calls.deadline(timeout), calls.thread().others()).toCompletableFuture();
+    }
+
+    private CompletionStage<Done> encrypt(String by, int count, Deadline deadline, Executor others) {
+        return calls.reading(ReadOptions.LINEARIZABLE, deadline).thenCompose(state -> {
+            ValueKey key = key(state);
+            return calls.raisingFeatureLevel(FeatureLevel.ENCRYPTED_VALUES, deadline).thenApplyAsync(obstacle -> {
+                if (!obstacle.isEmpty()) {
+                    throw new ConflictException(obstacle);
+                }
+                return changes(state, key);
+            }, others).thenCompose(changes -> write(by, state, key, changes, deadline).thenCompose(
+                    done -> done < 0 ? CompletableFuture.completedFuture(new Done(count, state.revision()))
+                            : encrypt(by, count + done, deadline, others)));
+        });
+    }
+
+    private ValueKey key(PublishedState state) {
+        if (!encryption.isOn()) {
+            throw new ConflictException(
+                    "quarkus.raft-config.secrets.key is not set on this node. Set it on all nodes, and restart them one by one");
+        }
+        Choice choice = encryption.choose(state);
+        ValueKey key = choice.key();
+        if (key == null || choice.obstacle() != null) {
+            throw new ConflictException(String.valueOf(choice.obstacle()));
+        }
+        return key;
+    }
+
+    private List<Change> changes(PublishedState state, ValueKey key) {
+        List<Change> changes = new ArrayList<>();
+        long bytes = 0;
+        Set<String> done = new HashSet<>();
+        for (Property found : state.properties().values()) {
+            String name = Plans.nameOf(found.name());
+            if (bytes < BYTES_MAX && encryption.isUnprotected(found, key) && done.add(name)) {
+                // A revision that changes only the property would cancel its plan.
+                Set<Property> together = new LinkedHashSet<>(List.of(found));
+                together.addAll(Plans.withItsPlan(state, name));
+                for (Property property : together) {
+                    String encrypted = key.encrypt(property.name(), clear(property), null);
+                    changes.add(new Change(property.name(), encrypted, Expectation.revision(property.revision())));
+                    bytes += encrypted.length();
+                }
+            }
+        }
+        return changes;
+    }
+
+    private String clear(Property property) {
+        Property clear = encryption.clear(property);
+        if (clear == null) {
+            throw new ConflictException(
+                    InternalNames.propertyOf(property.name()) + " " + encryption.whyUnreadable(property.value()));
+        }
+        return clear.value();
+    }
+
+    /** Returns how many secrets were encrypted; more may be left. Returns -1 if there was nothing to do. */
+    private CompletionStage<Integer> write(String by, PublishedState state, ValueKey key, List<Change> changes,
+            Deadline deadline) {
+        if (changes.isEmpty() && !remembersOthers(state, key)) {
+            return CompletableFuture.completedFuture(-1);
+        }
+        Transaction transaction = new Transaction(Transaction.Stamp.NONE.keeping(HistoryLimits.NOTHING), by,
+                changes.isEmpty() ? null : "encrypted with key " + key, null, changes);
+        // A mismatch means that a secret was written meanwhile: the caller tries again.
+        return calls.proposingOnce(transaction, deadline, verdicts -> {
+        })
+                .thenApply(outcome -> outcome instanceof Outcome.Applied ? changes.size() : 0);
+    }
+
+    /** Whether the history has secrets that are not encrypted with {@code key}. */
+    private boolean remembersOthers(PublishedState state, ValueKey key) {
+        return state.history().newestFirst().stream().flatMap(it -> it.changes().stream())
+                .flatMap(it -> Stream.of(it.before(), it.after())).filter(Objects::nonNull)
+                .anyMatch(it -> encryption.isUnprotected(it, key));
+    }
+}

@@ -1,0 +1,170 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.RaftConfigException;
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.TrialFailed;
+import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
+import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
+import io.quarkiverse.raftconfig.raft.Bytes;
+
+/** Lets instances try the values of one write before it is made. Thread-safe. */
+public final class TrialBeforeWrite {
+    /** The values are sent to all instances. */
+    private static final int BYTES_MAX = 1 << 20;
+
+    /** Each step may wait for late answers. */
+    private static final Duration LATE_MAX = Duration.ofSeconds(30);
+
+    private final Duration duration;
+    private final List<String> leftOut;
+    private final boolean acceptsUnjudged;
+    private final Consumer<ConductedTrial.Progress> progress;
+    private @Nullable ConductedTrial conducted;
+    private boolean isTakenBack;
+    private volatile boolean hasFailed;
+
+    /**
+     * @param leftOut the applications that don't take part
+     * @param acceptsUnjudged whether to write the values though the applications have done nothing with them
+     * @param progress gets what the instances say, about twice a second; must not block
+     */
+    public TrialBeforeWrite(Duration duration, Collection<String> leftOut, boolean acceptsUnjudged,
+            Consumer<ConductedTrial.Progress> progress) {
+        this.duration = duration;
+        this.leftOut = List.copyOf(leftOut);
+        this.acceptsUnjudged = acceptsUnjudged;
+        this.progress = progress;
+    }
+
+    /** Null if {@code options} have none. */
+    public static @Nullable TrialBeforeWrite of(WriteOptions options) {
+        Duration duration = options.trial();
+        return duration == null ? null
+                : new TrialBeforeWrite(duration, options.leftOut(), options.acceptsUnjudged(),
+                        progress -> {
+                        });
+    }
+
+    /** After this time, the trial of a write with {@code options} has certainly ended. */
+    public static Duration longest(WriteOptions options) {
+        Duration duration = options.trial();
+        return duration == null ? Duration.ZERO : duration.plus(LATE_MAX);
+    }
+
+    /** Whether instances have tried the values, and nothing was written because of that. */
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
+    Duration duration() {
+        return duration;
+    }
+
+    boolean leavesOut() {
+        return !leftOut.isEmpty();
+    }
+
+    boolean acceptsUnjudged() {
+        return acceptsUnjudged;
+    }
+
+    /** Ends the trial, unless the values are already being written. */
+    public synchronized void takeBack() {
+        isTakenBack = true;
+        if (conducted != null) {
+            conducted.takeBack();
+        }
+    }
+
+    /**
+     * Tries the values of {@code transaction}, and makes the write if all instances agree.
+     *
+     * @param transaction has passed all checks; secrets are as they are stored
+     * @param revision of the state to which it applies. A later write of its properties ends the trial
+     */
+    CompletableFuture<Written> before(Node node, Transaction transaction, Attempt attempt, long revision,
+            Supplier<CompletableFuture<Written>> write) {
+        List<String> names = transaction.changes().stream().map(Change::name).toList();
+        long proposal = attempt.write.target() instanceof Target.OpenProposal open ? open.revision() : 0;
+        Frame.About about = new Frame.About(names, transaction.by(), node.status().identity().nodeId().value(),
+                duration.toMillis(), proposal, "");
+        ConductedTrial trial = begin(node,
+                new ConductedTrial.Values(about, revision, encoded(transaction), leftOut, acceptsUnjudged,
+                        () -> TrialOverlay.isOvertaken(names, revision, node.state().visible()), progress));
+        return trial.verdict().thenComposeAsync(verdict -> {
+            if (!verdict.isAgreed()) {
+                hasFailed = true;
+                throw failure(verdict, names, node.state());
+            }
+            attempt.judged(attempt.verdicts.alsoUnchecked(trial.untried()));
+            return write.get();
+        }, attempt.others).toCompletableFuture()
+                .whenComplete((written, failure) -> trial.end(written == null ? 0 : written.applied().revision()));
+    }
+
+    private synchronized ConductedTrial begin(Node node, ConductedTrial.Values values) {
+        Cluster cluster = node.cluster();
+        if (cluster == null) {
+            throw new Refused(List.of(new Violation("trial",
+                    "is only possible on a member, and this node follows the members. Send the write to one of them")));
+        }
+        ConductedTrial trial = cluster.conduct(values);
+        conducted = trial;
+        if (isTakenBack) {
+            trial.takeBack();
+        }
+        return trial;
+    }
+
+    private static Bytes encoded(Transaction transaction) {
+        Bytes encoded = Bytes.wrap(CommandCodec.encode(new Transaction("", null, null, transaction.changes())));
+        if (encoded.length() > BYTES_MAX) {
+            throw new LimitExceeded(LimitExceeded.Kind.TOO_LARGE, "a trial of " + encoded.length()
+                    + " bytes; at most " + BYTES_MAX + " can be tried. Split it into several writes");
+        }
+        return encoded;
+    }
+
+    private static RaftConfigException failure(Verdict verdict, List<String> names, PublishedState now) {
+        if (verdict.reason() == Reason.OBJECTED) {
+            boolean isOne = names.size() == 1;
+            return new Refused(verdict.voices().stream().map(it -> isOne
+                    ? new Violation(PropertyName.printable(names.get(0)), "was tried: " + it.shown())
+                    : new Violation("trial", "has failed: " + it.shown())).toList());
+        } else if (verdict.reason() == Reason.OVERTAKEN) {
+            Property first = names.isEmpty() ? null : now.find(names.get(0));
+            return new RevisionMismatch(names.isEmpty() ? Outcome.WHOLE_STATE : names.get(0),
+                    first == null ? 0 : first.revision());
+        }
+        return new TrialFailed(verdict.reason() != Reason.UNJUDGED ? verdict.why()
+                : verdict.why()
+                        + ". Send requests to each instance during the trial, give the applications a health check with "
+                        + "@HealthGroup(\"trial\") that uses the values, or accept this with unjudged=accept "
+                        + "(WriteOptions.acceptingUnjudged in Java)");
+    }
+}

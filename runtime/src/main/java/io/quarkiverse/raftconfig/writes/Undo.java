@@ -1,0 +1,90 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+
+/** Recognizes an undo. The APIs have no operation for it: the console and other clients send a transaction. */
+final class Undo {
+    private Undo() {
+    }
+
+    /** The same write. A change has the kind {@link Write.Kind#UNDO} exactly if it is one in {@code basis}. */
+    static Write recognized(Write write, Basis basis) {
+        return write.origin() == Write.Origin.FOLLOWER || !mayBeOne(write) ? write
+                : write.as(isUndo(write.transaction(), basis.clear()) ? Write.Kind.UNDO : Write.Kind.CHANGE);
+    }
+
+    /** Whether the write of a follower is a rollback or an undo. The application of the member makes no exception for it. */
+    static boolean goesBack(Write write, Basis basis) {
+        return write.kind() == Write.Kind.ROLLBACK || (mayBeOne(write) && isUndo(write.transaction(), basis.clear()));
+    }
+
+    /**
+     * Whether {@code write} is an undo after which all properties have the values that they had before the undone revision.
+     * With later changes, it produces a state that never existed.
+     */
+    static boolean restoresState(Write write, Basis basis) {
+        if (!mayBeOne(write)) {
+            return false;
+        }
+        ClearState state = basis.clear();
+        if (!isUndo(write.transaction(), state)) {
+            return false;
+        }
+        List<Change> changes = write.transaction().changes();
+        long before = Objects.requireNonNull(lastRevisionOf(changes.get(0).name(), state)).revision() - 1;
+        Set<String> undone = changes.stream().map(Change::name).collect(Collectors.toSet());
+        return state.reaches(before)
+                && state.diff(before, state.revision(), "").stream().map(PropertyChange::name).allMatch(undone::contains);
+    }
+
+    private static boolean mayBeOne(Write write) {
+        return (write.kind() == Write.Kind.CHANGE || write.kind() == Write.Kind.UNDO) && write.schedule().isNow()
+                && write.internal().isEmpty() && !write.transaction().compares().isEmpty()
+                && write.transaction().otherwise().isEmpty();
+    }
+
+    /**
+     * Whether {@code write} undoes a whole revision: on condition that its properties are still as that revision left them,
+     * each gets its earlier value. Properties that have changed since may be left out.
+     */
+    private static boolean isUndo(Transaction write, ClearState state) {
+        Set<String> compared = write.compares().stream().map(Compare::name).collect(Collectors.toSet());
+        Map<String, @Nullable String> back = new TreeMap<>();
+        write.changes().forEach(it -> back.put(it.name(), it.value()));
+        Revision undone = back.isEmpty() || !compared.containsAll(back.keySet()) ? null
+                : lastRevisionOf(write.changes().get(0).name(), state);
+        if (undone == null) {
+            return false;
+        }
+        Map<String, @Nullable String> before = new TreeMap<>();
+        undone.changes().forEach(it -> before.put(it.name(), it.before() == null ? null : it.before().value()));
+        // Most transactions end here, without a search in the history.
+        if (!before.entrySet().containsAll(back.entrySet())) {
+            return false;
+        }
+        before.keySet().removeAll(state.changedAfter(undone.revision()));
+        return before.equals(back);
+    }
+
+    private static @Nullable Revision lastRevisionOf(String name, ClearState state) {
+        Property present = state.find(name);
+        long revision = present != null ? present.revision()
+                : state.historyOf(name).stream().findFirst().map(Revision::revision).orElse(0L);
+        return revision < state.oldestRevision() ? null : state.findRevision(revision);
+    }
+}

@@ -1,0 +1,123 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Verdicts;
+import io.quarkiverse.raftconfig.cluster.usage.Finding;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/** The rules that depend on how applications use a name: the one on this node, and the others by their verdicts. May block. */
+record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts verdicts) {
+    /** {@link Rule#KNOWN_NAMES}. */
+    void checkKnown() {
+        // A follower checks its own names itself, and a new build may write them before it is announced.
+        boolean isExempt = write.origin() == Write.Origin.FOLLOWER && (!verdicts.areComplete() || Undo.goesBack(write, basis));
+        if (verdicts.byBuild() != null && !isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
+            refuse(write.kind() == Write.Kind.IMPORT ? withoutSameValues() : write.changes(), this::whyUnknown);
+        }
+    }
+
+    /** Null unless all builds agree: during a rolling update, only the new one knows a new name. */
+    private @Nullable String whyUnknown(String name) {
+        List<Build> builds = verdicts.withProfileOf(name);
+        if (builds.isEmpty() || !validator.values().isOfAnotherApplication(name)) {
+            return null;
+        }
+        SortedMap<Build, Finding> findings = verdicts.findings(name);
+        List<String> reasons = builds.stream().flatMap(build -> Stream.ofNullable(findings.get(build)))
+                .flatMap(finding -> Stream.ofNullable(finding.whyUnknown())).toList();
+        return reasons.size() < builds.size() ? null
+                : rejectedBy(builds.get(0), reasons.get(0)) + ". To store it for a later release, "
+                        + (write.origin() == Write.Origin.FOLLOWER ? "send it to a member with" : "add") + " unknown=accept";
+    }
+
+    /** {@link Rule#USED_NAMES}. */
+    void checkUsed() {
+        if (write.guards().rejectsUnused()) {
+            refuse(withoutSameValues(), this::whyUnused);
+        }
+    }
+
+    private @Nullable String whyUnused(String name) {
+        SortedMap<Build, Finding> findings = verdicts.findings(name);
+        if (findings.values().stream().anyMatch(finding -> finding.whyUnused() == null)) {
+            return null;
+        } else if (validator.values().isOfAnotherApplication(name)) {
+            return findings.isEmpty() || !findings.keySet().containsAll(verdicts.withProfileOf(name))
+                    ? "can't be checked: the application " + Name.of(name).profile() + " does not run, or has not said which "
+                            + "names it uses. Import through a member while it runs, or without unused=reject"
+                    : rejectedBy(findings.firstKey(), Objects.requireNonNull(findings.values().iterator().next().whyUnused()));
+        }
+        String here = validator.values().whyUnused(name);
+        if (here == null) {
+            return null;
+        }
+        List<String> silent = Stream.concat(verdicts.unchecked().stream(), verdicts.partlyChecked().stream()).toList();
+        String reason = findings.entrySet().stream().filter(it -> it.getValue().usage().didYouMean() != null).findFirst()
+                .map(it -> rejectedBy(it.getKey(), String.valueOf(it.getValue().whyUnused()))).orElse(here);
+        return silent.isEmpty() ? reason
+                : reason + " (" + PropertyName.shortened(silent, application -> application) + " could not check it)";
+    }
+
+    private static String rejectedBy(Build build, String reason) {
+        return "is rejected by the application " + PropertyName.printable(build.application()) + ": it " + reason;
+    }
+
+    private static void refuse(Stream<Change> changes, Function<String, @Nullable String> problem) {
+        Rejections.refuse(changes.filter(it -> it.value() != null).map(Change::name).map(InternalNames::propertyOf)
+                .flatMap(name -> Stream.ofNullable(problem.apply(name))
+                        .map(why -> new Violation(PropertyName.printable(name), why)))
+                .limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList());
+    }
+
+    /** An import from an {@link ImportSource} writes some values again, only to mark them. */
+    private Stream<Change> withoutSameValues() {
+        return write.transaction().changes().stream().filter(it -> validator.names().isSecret(it.name())
+                || basis.visible().get(it.name()).filter(stored -> stored.value().equals(it.value())).isEmpty());
+    }
+
+    /** {@link Rule#TRIABLE}. */
+    void checkTriable() {
+        if (write.trial() == null || write.is(Write.Option.PROPOSED)) {
+            return;
+        }
+        List<Change> changes = write.transaction().changes();
+        if (changes.stream().allMatch(it -> needsRestart(it.name()))) {
+            Rejections.refuse(changes.stream().map(it -> new Violation(PropertyName.printable(it.name()),
+                    "takes effect after a restart, so it can't be tried first. Write it without a trial")).toList());
+        }
+        if (!write.transaction().compares().isEmpty()) {
+            throw Rejections.refused("trial", "is not possible for a transaction with comparisons");
+        }
+    }
+
+    /** The changes that instances try. The others are written with them. */
+    List<Change> tried() {
+        boolean mayBeOfFile = write.kind() == Write.Kind.IMPORT || write.kind() == Write.Kind.APPROVAL;
+        // An import may have plans. There is nothing to try in them.
+        return (mayBeOfFile ? withoutSameValues() : write.transaction().changes().stream())
+                .filter(it -> !InternalNames.contain(it.name()) && !needsRestart(it.name())).toList();
+    }
+
+    /** Whether no application could try the value. A verdict can't lift a trial that the settings require. */
+    private boolean needsRestart(String name) {
+        ApplicationChecks localChecks = validator.values();
+        List<Finding> users = verdicts.findings(name).values().stream().filter(it -> it.usage().isUsed()).toList();
+        if (!users.stream().allMatch(Finding::needsRestart)) {
+            return false;
+        }
+        return localChecks.needsRestart(name) || (!users.isEmpty() && verdicts.areComplete() && !validator.needsTrial(name)
+                && (localChecks.isOfAnotherApplication(name) || localChecks.whyUnused(name) != null));
+    }
+}

@@ -1,0 +1,167 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/**
+ * One write, as its caller means it: with the names of its properties, and with secrets in clear text.
+ *
+ * @param transaction the author, comment, idempotency key, conditions and changes
+ * @param target from which the changes follow; null if the caller has listed them
+ * @param internal changes of plans and proposals that are stored already, by their internal names
+ * @param trial of the new values; null for none. It can be used once
+ * @param timeout without the time of the trial
+ */
+public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable Target target, List<Change> internal,
+        Schedule schedule, @Nullable TrialBeforeWrite trial, WriteRights rights, Guards guards, Set<Option> options,
+        Duration timeout) {
+
+    public enum Origin {
+        /** The HTTP API of this node, which may be a member or a follower. */
+        HTTP,
+        /** The Java API of this node. */
+        JAVA,
+        /** A follower has checked and encoded it, and this member checks it again. */
+        FOLLOWER,
+        /** This node leads, and a plan is due. */
+        LEADER
+    }
+
+    public enum Kind {
+        /** Puts or removes properties, now or later. */
+        CHANGE,
+        /** A change that restores what the last revision of its properties has changed. {@link Undo} recognizes it. */
+        UNDO,
+        IMPORT,
+        ROLLBACK,
+        RESTORE,
+        /** Makes the changes of a proposal. */
+        APPROVAL,
+        /** Cancels a plan. */
+        CANCEL,
+        /** Makes a change that was planned for now. */
+        BEGIN,
+        /** Ends a temporary value. */
+        END,
+        /** Changes no property: rejects or withdraws a proposal, drops a plan or shortens its duration. */
+        UPKEEP
+    }
+
+    public enum Option {
+        /** Checks everything, and writes nothing. */
+        DRY_RUN,
+        /** An administrator leaves out the trial that {@code names.trial} requires. */
+        WITHOUT_TRIAL,
+        /** An administrator leaves out the approval that {@code names.approval} requires. */
+        WITHOUT_APPROVAL,
+        /** Stores own names of another application that none of its running builds knows. */
+        ACCEPTS_UNKNOWN,
+        /** The request has neither {@code If-Match} nor {@code If-None-Match}. */
+        UNCONDITIONAL,
+        /** The caller has just made a linearizable read, so the state of this node is recent enough. */
+        AFTER_READ,
+        /** It is stored as a proposal. Only {@link Rule#APPROVAL} sets this. */
+        PROPOSED
+    }
+
+    /** Now and for good, without a trial, by a caller with all rights. */
+    public static Write of(Origin origin, Kind kind, Transaction transaction, Duration timeout) {
+        return new Write(origin, kind, transaction, null, List.of(), Schedule.NOW, null, WriteRights.ALL, Guards.NONE, Set.of(),
+                timeout);
+    }
+
+    /** For a transaction that is encoded already: its internal names are set apart from those of properties. */
+    static Write decoded(Origin origin, Kind kind, Transaction encoded, Duration timeout) {
+        return of(origin, kind, encoded, timeout).changing(encoded.changes());
+    }
+
+    /** @param newTarget from which the changes follow; the transaction has none */
+    public Write about(Target newTarget) {
+        return new Write(origin, kind, transaction, newTarget, internal, schedule, trial, rights, guards, options, timeout);
+    }
+
+    public Write scheduled(Schedule newSchedule) {
+        return new Write(origin, kind, transaction, target, internal, newSchedule, trial, rights, guards, options, timeout);
+    }
+
+    public Write tried(@Nullable TrialBeforeWrite newTrial) {
+        return new Write(origin, kind, transaction, target, internal, schedule, newTrial, rights, guards, options, timeout);
+    }
+
+    public Write limitedTo(WriteRights newRights) {
+        return new Write(origin, kind, transaction, target, internal, schedule, trial, newRights, guards, options, timeout);
+    }
+
+    public Write guardedBy(Guards newGuards) {
+        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, newGuards, options, timeout);
+    }
+
+    public Write with(Option option) {
+        return with(option, true);
+    }
+
+    /** @param isSet false returns this write unchanged */
+    public Write with(Option option, boolean isSet) {
+        if (!isSet) {
+            return this;
+        }
+        Set<Option> more = EnumSet.of(option);
+        more.addAll(options);
+        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, guards, more, timeout);
+    }
+
+    Write with(Transaction newTransaction) {
+        return new Write(origin, kind, newTransaction, target, internal, schedule, trial, rights, guards, options, timeout);
+    }
+
+    Write as(Kind newKind) {
+        return new Write(origin, newKind, transaction, target, internal, schedule, trial, rights, guards, options, timeout);
+    }
+
+    /** @param all may have internal names */
+    Write changing(List<Change> all) {
+        List<Change> ofProperties = all.stream().filter(it -> !InternalNames.contain(it.name())).toList();
+        return new Write(origin, kind, transaction.with(ofProperties, transaction.otherwise()), target,
+                all.stream().filter(it -> InternalNames.contain(it.name())).toList(), schedule, trial, rights, guards, options,
+                timeout);
+    }
+
+    public boolean is(Option option) {
+        return options.contains(option);
+    }
+
+    /** Whether it only checks its changes now: as a dry run, or because they wait for an approval. */
+    boolean isOnlyChecked() {
+        return is(Option.DRY_RUN) || is(Option.PROPOSED);
+    }
+
+    /** The changes of both branches. */
+    Stream<Change> changes() {
+        return transaction.otherwise().isEmpty() ? transaction.changes().stream()
+                : Stream.concat(transaction.changes().stream(), transaction.otherwise().stream());
+    }
+
+    /**
+     * The changes, and what it stores in plans and proposals, all by the names of their properties. A begin stores the present
+     * value for its end, which needs no check.
+     */
+    Stream<Change> concerned() {
+        return (kind == Kind.BEGIN || internal.isEmpty() ? changes() : Stream.concat(changes(), internal.stream()))
+                .map(InternalNames::meant);
+    }
+
+    /** Without values. */
+    @Override
+    public String toString() {
+        return kind + " from " + origin + ": " + transaction;
+    }
+}

@@ -1,0 +1,24 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.Collection;
+
+/**
+ * The rights of a caller, as far as they depend on what a write turns out to do. A route checks the others before it reads the
+ * request. Each method throws an exception if the right is missing.
+ */
+public interface WriteRights {
+    WriteRights ALL = new WriteRights() {
+        @Override
+        public void requireWrite(Collection<String> names) {
+        }
+
+        @Override
+        public void requireAdmin(String what) {
+        }
+    };
+
+    void requireWrite(Collection<String> names);
+
+    /** @param what the right is needed for */
+    void requireAdmin(String what);
+}

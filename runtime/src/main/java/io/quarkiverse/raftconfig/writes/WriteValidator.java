@@ -1,0 +1,222 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.properties.name.ClientHeader;
+import io.quarkiverse.raftconfig.properties.name.LogLevel;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.name.StorableSettings;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.PropertyValue;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+
+/** What the settings and the application on this node allow: names, values and sizes. No text has a value. */
+public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encryption encryption) {
+
+    /** The most violations that are reported for new values: most names of an application's own file may be protected. */
+    public static final int IMPORT_VIOLATIONS_MAX = 1000;
+    /** The most violations that are reported for earlier values. */
+    private static final int VIOLATIONS_MAX = 20;
+    private static final String NOT_UNICODE = "must be Unicode text, but contains half of a surrogate pair";
+
+    private static final String NOT_LIVE = ". Only the settings that GET /schema lists can be stored. With "
+            + "quarkus.raft-config.live it has those of REST clients, pools, caches and Fault Tolerance";
+
+    public NameRules names() {
+        return encryption.names();
+    }
+
+    /** Whether {@code names.trial} has the property, and running instances can try it. */
+    public boolean needsTrial(String name) {
+        return names().isTriedFirst(name) && !values.needsRestart(name);
+    }
+
+    /** Whether a property with this name can get a value. */
+    public boolean canStore(String name) {
+        return nameProblem(new Change(name, "", Expectation.none())) == null;
+    }
+
+    /** Why an import can't contain {@code change}; null if it can. */
+    public @Nullable String problem(Change change) {
+        Change meant = InternalNames.meant(change);
+        try {
+            checkSizes(meant);
+        } catch (LimitExceeded e) {
+            return e.getMessage();
+        }
+        List<Violation> violations = new ArrayList<>();
+        addProblems(violations, meant, values::problems);
+        return violations.isEmpty() ? null : violations.stream().map(Violation::message).collect(Collectors.joining("; "));
+    }
+
+    /** {@link Rule#NAMES}. */
+    void checkNames(Write write) {
+        check(write, ApplicationChecks.NONE::problems, IMPORT_VIOLATIONS_MAX);
+    }
+
+    /** {@link Rule#TYPES}. */
+    void checkTypes(Write write) {
+        check(write, values::problemsWhereDeclared, VIOLATIONS_MAX);
+    }
+
+    /** {@link Rule#NEW_VALUES}. */
+    void checkNewValues(Write write) {
+        check(write, values::problems, IMPORT_VIOLATIONS_MAX);
+    }
+
+    private void check(Write write, BiFunction<String, String, List<String>> ofApplication, int violationsMax) {
+        List<Violation> violations = new ArrayList<>();
+        for (Compare compare : write.transaction().compares()) {
+            addIfAny(violations, compare.name(), PropertyName.problem(compare.name()));
+            addIfAny(violations, compare.name(), expectationProblem(compare.name(), compare.expectation()));
+        }
+        write.concerned().takeWhile(it -> violations.size() < violationsMax)
+                .filter(it -> write.kind() != Write.Kind.RESTORE || !isIgnoredSetting(it.name()))
+                .forEach(it -> addProblems(violations, it, ofApplication));
+        String comment = write.transaction().comment();
+        addIfAny(violations, "comment", comment == null || PropertyValue.isUnicode(comment) ? null : NOT_UNICODE);
+        Rejections.refuse(violations);
+    }
+
+    /** Earlier versions have stored such names, so a backup may have them. No application reads them. */
+    private boolean isIgnoredSetting(String name) {
+        return PropertyName.problem(name) == null && names().isProtectedForLibrary(name);
+    }
+
+    /** The rules of the application are only checked for names and values that are valid otherwise. */
+    private void addProblems(List<Violation> violations, Change change,
+            BiFunction<String, String, List<String>> ofApplication) {
+        int before = violations.size();
+        addIfAny(violations, change.name(), nameProblem(change));
+        String value = change.value();
+        if (value != null) {
+            addIfAny(violations, change.name(), PropertyValue.problem(value));
+            addIfAny(violations, change.name(), LogLevel.problem(change.name(), value));
+            addIfAny(violations, change.name(), ClientHeader.problem(change.name(), value));
+        }
+        if (value != null && violations.size() == before) {
+            ofApplication.apply(change.name(), value).forEach(it -> addIfAny(violations, change.name(), it));
+        }
+        addIfAny(violations, change.name(), expectationProblem(change.name(), change.expectation()));
+    }
+
+    /** Secret values are not compared: a caller could guess them by trying. */
+    private @Nullable String expectationProblem(String name, Expectation expectation) {
+        if (!(expectation instanceof Expectation.WithValue with)) {
+            return null;
+        } else if (names().isSecret(name)) {
+            return "is secret, so its value can't be compared. Compare its revision or its version";
+        }
+        return PropertyValue.isUnicode(with.value()) ? null : NOT_UNICODE;
+    }
+
+    /** Protected properties may be removed: they may have been written when they were not protected. */
+    private @Nullable String nameProblem(Change change) {
+        String problem = PropertyName.problem(change.name());
+        if (problem == null && change.value() != null && names().isProtected(change.name())) {
+            if (values.isOfAnotherApplication(change.name()) && names().isStorableForOthers(change.name())) {
+                return values.storesSettingsOfOthers() ? null
+                        : "is protected. To store the settings of REST clients, pools and caches for other applications, set "
+                                + "quarkus.raft-config.followers.settings=true on all nodes with the HTTP API, and on all members";
+            }
+            String setting = names().referringSetting(change.name());
+            if (setting != null) {
+                return "is protected: a replicated value must not change the security of the application, and the setting "
+                        + PropertyName.printable(setting)
+                        + " refers to it. quarkus.raft-config.names.protected can permit it: !"
+                        + PropertyName.printable(change.name());
+            }
+            String logLevel = LogLevel.withQuotes(change.name());
+            if (logLevel != null) {
+                return "needs quotes around the category: " + PropertyName.printable(logLevel);
+            }
+            return "is protected: a replicated value must not change the platform or the security of the application. "
+                    + "quarkus.raft-config.names.protected lists the protected names, and can permit single ones"
+                    + (StorableSettings.couldInclude(change.name()) ? NOT_LIVE : "");
+        }
+        return problem;
+    }
+
+    private static void addIfAny(List<Violation> violations, String name, @Nullable String problem) {
+        if (problem != null) {
+            violations.add(new Violation(PropertyName.printable(name), problem));
+        }
+    }
+
+    /** {@link Rule#SIZE}. What a write plans comes on top of its limits. */
+    void checkSizes(Write write) {
+        switch (write.kind()) {
+            case CHANGE, UNDO -> checkSizesOfTransaction(write);
+            case ROLLBACK -> checkSizesOfMany("a rollback changes ", write.concerned());
+            // The limits of the store count for the whole.
+            case RESTORE -> write.concerned().forEach(this::checkSizes);
+            default -> checkSizesOfImport(write.changes());
+        }
+    }
+
+    /** @throws LimitExceeded if a name or value is too large, or all are together */
+    public void checkSizesOfImport(Stream<Change> changes) {
+        checkSizesOfMany("an import has ", changes.map(InternalNames::meant));
+    }
+
+    private void checkSizesOfMany(String what, Stream<Change> changes) {
+        long total = changes.mapToLong(this::checkSizes).sum();
+        if (total > limits.importBytes()) {
+            throw tooLarge(what + total + " bytes of names and values", limits.importBytes(), "limits.import-size");
+        }
+    }
+
+    private void checkSizesOfTransaction(Write write) {
+        Transaction transaction = write.transaction();
+        int operations = transaction.compares().size() + transaction.changes().size() + transaction.otherwise().size()
+                + write.internal().size();
+        if (operations > limits.transactionOperations()) {
+            throw tooLarge("a write has " + operations + " compares and changes", limits.transactionOperations(),
+                    "limits.transaction-operations");
+        }
+        long total = transaction.compares().stream()
+                .mapToLong(it -> checkSizes(new Change(it.name(), null, it.expectation()))).sum()
+                + write.concerned().mapToLong(this::checkSizes).sum();
+        if (total > limits.transactionBytes()) {
+            throw tooLarge("a write has " + total + " bytes of names and values", limits.transactionBytes(),
+                    "limits.transaction-size");
+        }
+    }
+
+    /** @return the bytes of the name, the value and the expected value together */
+    private long checkSizes(Change change) {
+        long nameBytes = bytes(change.name());
+        if (nameBytes > limits.nameBytes() && nameBytes <= PropertyName.BYTES_MAX) {
+            throw tooLarge("a name has " + nameBytes + " bytes", limits.nameBytes(), "limits.name-size");
+        }
+        long valueBytes = change.value() == null ? 0 : bytes(change.value());
+        if (valueBytes > limits.valueBytes()) {
+            throw tooLarge("the value of " + PropertyName.printable(change.name()) + " has " + valueBytes + " bytes",
+                    limits.valueBytes(), "limits.value-size");
+        }
+        return nameBytes + valueBytes + (change.expectation() instanceof Expectation.WithValue with ? bytes(with.value()) : 0);
+    }
+
+    private static LimitExceeded tooLarge(String what, long allowed, String setting) {
+        return new LimitExceeded(LimitExceeded.Kind.TOO_LARGE,
+                what + "; at most " + allowed + " are allowed (quarkus.raft-config." + setting + ")");
+    }
+
+    private static long bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+}

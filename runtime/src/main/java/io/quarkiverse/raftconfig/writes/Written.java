@@ -1,0 +1,70 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.follow.Verdicts;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+
+/**
+ * The result of a {@link Write}, without internal names. Secrets may be encrypted.
+ *
+ * @param outcome has a result for each change of a property. If the change begins later, that is the property as planned
+ * @param proposal null unless the write waits for an approval; then the outcome has no results
+ * @param rolledBack the changes of a rollback; null for other writes, and if the history no longer shows them
+ * @param plans what a rollback does to plans; empty for other writes
+ * @param cancelled the plans that the write has ended
+ * @param verdicts of the other applications
+ * @param startProblems why applications could not start in the state that a rollback or an undo restores
+ */
+public record Written(Outcome outcome, @Nullable Proposal proposal, @Nullable List<PropertyChange> rolledBack,
+        List<PlanEvent> plans, List<PlannedChange> cancelled, Verdicts verdicts, List<Violation> startProblems) {
+
+    static Written of(Outcome outcome) {
+        return new Written(outcome, null, null, List.of(), List.of(), Verdicts.NOT_ASKED, List.of());
+    }
+
+    static Written of(Proposal proposal, boolean repeated) {
+        return new Written(new Outcome.Applied(proposal.revision(), true, List.of(), repeated), proposal, null, List.of(),
+                List.of(),
+                Verdicts.NOT_ASKED, List.of());
+    }
+
+    static Written of(Outcome.RolledBack outcome, @Nullable List<PropertyChange> changes, List<PlanEvent> plans) {
+        return new Written(outcome, null, changes, plans, List.of(), Verdicts.NOT_ASKED, List.of());
+    }
+
+    Written cancelling(List<PlannedChange> ended) {
+        return new Written(outcome, proposal, rolledBack, plans, ended, verdicts, startProblems);
+    }
+
+    Written with(Verdicts received, List<Violation> problems) {
+        return new Written(outcome, proposal, rolledBack, plans, cancelled, received, problems);
+    }
+
+    /** Of the properties that it has changed, as far as they are still known. */
+    Stream<String> names() {
+        if (rolledBack != null) {
+            return rolledBack.stream().map(PropertyChange::name);
+        }
+        return outcome instanceof Outcome.Applied applied ? applied.results().stream().map(Outcome.Result::name)
+                : Stream.empty();
+    }
+
+    /** Of every write but a rollback and a restore. */
+    public Outcome.Applied applied() {
+        return (Outcome.Applied) outcome;
+    }
+
+    /** Of a rollback that needs no approval. */
+    public Outcome.RolledBack rollback() {
+        return (Outcome.RolledBack) outcome;
+    }
+}

@@ -1,0 +1,179 @@
+package io.quarkiverse.raftconfig.writes.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+import io.quarkiverse.raftconfig.Changes;
+import io.quarkiverse.raftconfig.Comparison;
+import io.quarkiverse.raftconfig.ConfigSnapshot;
+import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.ConfigWatch;
+import io.quarkiverse.raftconfig.NoLeader;
+import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.RaftConfigException;
+import io.quarkiverse.raftconfig.ReactiveConfigStore;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.WriteResult;
+import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.writes.TrialBeforeWrite;
+import io.smallrye.mutiny.Uni;
+
+/** {@link ConfigStore} on this node. */
+public record BlockingConfigStore(ConfigClient client, CallingThread thread) implements ConfigStore {
+    /** Added to the timeout, in case the node does not respond at all. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    @Override
+    public Optional<Property> get(String name, ReadOptions options) {
+        return read(options).get(name);
+    }
+
+    @Override
+    public Property put(String name, String value, WriteOptions options) {
+        return write(store -> store.put(name, value, options), options);
+    }
+
+    @Override
+    public boolean delete(String name, WriteOptions options) {
+        return write(store -> store.delete(name, options), options);
+    }
+
+    @Override
+    public List<Property> list(String prefix, ReadOptions options) {
+        return read(options).table().page(prefix, null, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public WriteResult apply(Changes changes, WriteOptions options) {
+        return write(store -> store.apply(changes, options), options);
+    }
+
+    @Override
+    public WriteResult transact(Comparison comparison, WriteOptions options) {
+        return write(store -> store.transact(comparison, options), options);
+    }
+
+    @Override
+    public List<Revision> history(String name) {
+        return read(ReadOptions.LINEARIZABLE).historyOf(name);
+    }
+
+    @Override
+    public List<PropertyChange> diff(long from, long to, String prefix) {
+        return read(ReadOptions.LOCAL.withMinRevision(Math.max(from, to))).diff(from, to, prefix);
+    }
+
+    @Override
+    public long rollback(long toRevision, String prefix, WriteOptions options) {
+        return write(store -> store.rollback(toRevision, prefix, options), options);
+    }
+
+    @Override
+    public List<PlannedChange> planned(String prefix) {
+        return await(client -> new UniConfigStore(client).planned(prefix), ReadOptions.LINEARIZABLE.timeout(), NoLeader::new);
+    }
+
+    @Override
+    public boolean cancelPlanned(String name) {
+        return write(store -> store.cancelPlanned(name), WriteOptions.DEFAULTS);
+    }
+
+    @Override
+    public ConfigSnapshot snapshot() {
+        return client.clearState().table();
+    }
+
+    @Override
+    public ConfigSnapshot awaitRevision(long revision, Duration timeout) {
+        return read(ReadOptions.LOCAL.withMinRevision(revision).withTimeout(timeout)).table();
+    }
+
+    @Override
+    public ConfigWatch watch(String prefix, ReadOptions options) {
+        return watch(WatchStart.withSnapshot(prefix, options));
+    }
+
+    @Override
+    public ConfigWatch watch(String prefix, long from, ReadOptions options) {
+        return watch(prefix, from, "", options);
+    }
+
+    @Override
+    public ConfigWatch watch(String prefix, long from, String clusterId, ReadOptions options) {
+        return watch(WatchStart.after(from, prefix, options).in(clusterId));
+    }
+
+    @Override
+    public String clusterId() {
+        return client.clusterId();
+    }
+
+    private ConfigWatch watch(WatchStart start) {
+        Watch watch = client.open(start.withClearText());
+        try {
+            await(client -> Uni.createFrom().completionStage(watch::begin), start.options().timeout(), NoLeader::new);
+            return new BlockingWatch(watch, thread);
+        } catch (RuntimeException e) {
+            watch.close();
+            throw e;
+        }
+    }
+
+    private ClearState read(ReadOptions options) {
+        ClearState state = client.clearState();
+        if (!options.linearizable() && state.revision() >= options.minRevision()) {
+            return state;
+        }
+        return await(client -> client.readClear(options), options.timeout(), NoLeader::new);
+    }
+
+    /** Writes as the reactive store does. If this thread stops waiting, a trial ends, and nothing is written. */
+    private <T> T write(Function<ReactiveConfigStore, Uni<T>> call, WriteOptions options) {
+        Duration timeout = options.timeout().multipliedBy(options.awaitsBeans() ? 2 : 1)
+                .plus(TrialBeforeWrite.longest(options));
+        TrialBeforeWrite trial = TrialBeforeWrite.of(options);
+        try {
+            return await(client -> call.apply(new UniConfigStore(client, trial)), timeout, OutcomeUnknown::new);
+        } finally {
+            if (trial != null) {
+                trial.takeBack();
+            }
+        }
+    }
+
+    /** @param notWaited creates the exception if this thread stops waiting */
+    private <T> T await(Function<ConfigClient, Uni<T>> call, Duration timeout,
+            Function<String, RaftConfigException> notWaited) {
+        if (!thread.mayBlock()) {
+            throw new IllegalStateException("ConfigStore may block, which is not allowed on an event loop. Inject "
+                    + "ReactiveConfigStore here, or run this code on a worker thread (@Blocking)");
+        }
+        WaitingThread here = new WaitingThread(thread.others());
+        CompletableFuture<T> answer = call.apply(client.answeringOn(here)).subscribeAsCompletionStage();
+        try {
+            return here.await(answer, timeout.plus(GRACE));
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException failure) {
+                failure.addSuppressed(new RuntimeException("called here"));
+                throw failure;
+            }
+            throw new IllegalStateException("reading or writing properties failed", e.getCause());
+        } catch (TimeoutException e) {
+            throw notWaited.apply("the node did not answer within " + timeout.plus(GRACE));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw notWaited.apply("interrupted while waiting");
+        }
+    }
+}

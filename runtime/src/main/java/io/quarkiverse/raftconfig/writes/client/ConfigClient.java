@@ -1,0 +1,203 @@
+package io.quarkiverse.raftconfig.writes.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.NoLeader;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.WatchEvent;
+import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
+import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.properties.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.writes.CallerName;
+import io.quarkiverse.raftconfig.writes.StoredSecrets;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.Writer;
+import io.quarkiverse.raftconfig.writes.Written;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.BackPressureStrategy;
+
+/**
+ * Reads, watches and writes properties through this node, for the Java API and the HTTP API. It hands out no internal names. A
+ * {@code Uni} does nothing until it is subscribed to, and completes on {@link CallingThread#answers} of the subscriber.
+ */
+public final class ConfigClient {
+    private final NodeCalls calls;
+    private final WriteValidator validator;
+    private final Writer writer;
+    private final Watches watches;
+    private final LiveApplication application;
+    private final Supplier<Executor> answers;
+
+    /** The parts of the application on this node that get new values while it runs. */
+    public interface LiveApplication {
+        /**
+         * Completes when they use {@code revision}, which this node has applied, or have failed to. Never blocks.
+         *
+         * @return the places that have rejected what it has changed
+         */
+        CompletableFuture<List<RejectedValues>> catchUpWith(long revision);
+
+        /** Whether they can't catch up while the calling thread waits, because it creates one of their beans. */
+        default boolean needsThisThread() {
+            return false;
+        }
+    }
+
+    /** For a node without an application. */
+    public ConfigClient(Node node, WriteValidator validator, CallingThread thread, int watchesMax) {
+        this(node, validator, thread, watchesMax, revision -> CompletableFuture.completedFuture(List.of()));
+    }
+
+    /** @param watchesMax the most watches that may be open at once */
+    public ConfigClient(Node node, WriteValidator validator, CallingThread thread, int watchesMax, LiveApplication application) {
+        this.application = application;
+        this.calls = new NodeCalls(node, thread);
+        this.validator = validator;
+        this.writer = new Writer(calls, validator);
+        this.watches = new Watches(watchesMax);
+        this.answers = thread::answers;
+        node.addListener(watches);
+    }
+
+    private ConfigClient(ConfigClient client, Executor answers) {
+        this.application = client.application;
+        this.calls = client.calls;
+        this.validator = client.validator;
+        this.writer = client.writer;
+        this.watches = client.watches;
+        this.answers = () -> answers;
+    }
+
+    /** The same client, which gives its results to {@code executor}. */
+    ConfigClient answeringOn(Executor executor) {
+        return new ConfigClient(this, executor);
+    }
+
+    NodeCalls calls() {
+        return calls;
+    }
+
+    public WriteValidator validator() {
+        return validator;
+    }
+
+    public Writer writer() {
+        return writer;
+    }
+
+    /** As {@link Writer#write}. */
+    public Uni<Written> write(Write write) {
+        return writer.write(write, answers);
+    }
+
+    /**
+     * Waits until this node has applied {@code revision}, and its application has followed.
+     *
+     * @return the places that have rejected its values; empty if the timeout has expired, or the node stops
+     */
+    public Uni<Optional<List<RejectedValues>>> awaitApplication(long revision, Duration timeout) {
+        return uni(
+                () -> calls.node().awaitRevision(revision, timeout.toMillis()).thenCompose(state -> application.catchUpWith(revision))
+                        .thenApply(Optional::of).exceptionally(failure -> Optional.empty()).toCompletableFuture()
+                        .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    /** False if the application can't follow while this thread waits. */
+    boolean mayAwaitApplication() {
+        return !application.needsThisThread();
+    }
+
+    /** Who makes a change with these {@code options}. */
+    Uni<String> by(WriteOptions options) {
+        String named = options.by();
+        return named != null ? Uni.createFrom().item(named) : Uni.createFrom().deferred(() -> {
+            CompletableFuture<String> caller = calls.thread().caller().toCompletableFuture();
+            Uni<String> known = Uni.createFrom().completionStage(caller);
+            // The write begins on the thread of its caller.
+            return caller.isDone() ? known : known.emitOn(answers.get());
+        }).map(CallerName::of);
+    }
+
+    /** The state that the node has applied. Never blocks. */
+    public VisibleState state() {
+        return calls.node().state().visible();
+    }
+
+    /** The state, as fresh as {@code options} require. */
+    public Uni<VisibleState> read(ReadOptions options) {
+        return uni(() -> calls.reading(options)).map(PublishedState::visible);
+    }
+
+    /** {@link #state} with secrets in clear text, for the application only. */
+    ClearState clearState() {
+        return validator.encryption().clear(calls.node().state());
+    }
+
+    /** As {@link #read}, with secrets in clear text. */
+    Uni<ClearState> readClear(ReadOptions options) {
+        return uni(() -> calls.reading(options)).map(validator.encryption()::clear);
+    }
+
+    /** The whole state, as fresh as {@code options} require, with secrets as they are stored. */
+    public Uni<Backup> backup(ReadOptions options) {
+        Node node = calls.node();
+        return uni(() -> calls.reading(options)).map(
+                state -> Backup.of(state, clusterId(), node.status().identity().nodeId().value(), node.wallClockMillis()));
+    }
+
+    /** As {@link StoredSecrets#encrypt}. */
+    public Uni<StoredSecrets.Done> encryptStoredSecrets(String by, Duration timeout) {
+        return uni(() -> new StoredSecrets(calls, validator.encryption()).encrypt(by, timeout));
+    }
+
+    /** The cluster of this node; empty until it belongs to one. On a follower it changes if the cluster is replaced. */
+    public String clusterId() {
+        return Objects.toString(calls.node().status().identity().clusterId(), "");
+    }
+
+    /**
+     * Opens a watch. The caller must call {@link Watch#begin}, and close it at the end.
+     *
+     * @throws LimitExceeded if too many watches are open
+     * @throws NoLeader if the node is stopping
+     */
+    public Watch open(WatchStart start) {
+        return watches.open(this, start);
+    }
+
+    public int openWatches() {
+        return watches.count();
+    }
+
+    /** Opens a watch for each subscriber. */
+    public Multi<WatchEvent> watch(WatchStart start) {
+        return Multi.createFrom().emitter(subscriber -> new WatchSubscription(subscriber, answers.get(), open(start)).begin(),
+                BackPressureStrategy.ERROR);
+    }
+
+    /** Ends all watches and trials, and rejects new watches, because the node is stopping. */
+    public void endWatchesAndTrials() {
+        watches.end();
+        writer.endTrials();
+    }
+
+    private <T> Uni<T> uni(Supplier<CompletableFuture<T>> call) {
+        return Uni.createFrom().deferred(() -> Uni.createFrom().completionStage(call).emitOn(answers.get()));
+    }
+}

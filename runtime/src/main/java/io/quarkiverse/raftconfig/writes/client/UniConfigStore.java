@@ -1,0 +1,184 @@
+package io.quarkiverse.raftconfig.writes.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Changes;
+import io.quarkiverse.raftconfig.Comparison;
+import io.quarkiverse.raftconfig.ConfigSnapshot;
+import io.quarkiverse.raftconfig.NotFollowed;
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.ReactiveConfigStore;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.WatchEvent;
+import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.WriteResult;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.writes.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.Schedule;
+import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.TrialBeforeWrite;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.Written;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+
+/**
+ * {@link ReactiveConfigStore} on this node.
+ *
+ * @param trial of the one write that is made through this store; null if each write gets that of its options
+ */
+public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite trial) implements ReactiveConfigStore {
+    public UniConfigStore(ConfigClient client) {
+        this(client, null);
+    }
+
+    @Override
+    public Uni<Optional<Property>> get(String name, ReadOptions options) {
+        return client.readClear(options).map(state -> state.get(name));
+    }
+
+    @Override
+    public Uni<Property> put(String name, String value, WriteOptions options) {
+        return write(ApiConversion.one(name, value, options), options).map(ApiConversion::written);
+    }
+
+    @Override
+    public Uni<Boolean> delete(String name, WriteOptions options) {
+        return write(ApiConversion.one(name, null, options), options).map(ApiConversion::existed);
+    }
+
+    @Override
+    public Uni<List<Property>> list(String prefix, ReadOptions options) {
+        return client.readClear(options).map(state -> state.table().page(prefix, null, Integer.MAX_VALUE));
+    }
+
+    @Override
+    public Uni<WriteResult> apply(Changes changes, WriteOptions options) {
+        return write(ApiConversion.all(changes, options), options).map(ApiConversion::result);
+    }
+
+    @Override
+    public Uni<WriteResult> transact(Comparison comparison, WriteOptions options) {
+        return write(ApiConversion.compared(comparison, options), options).map(ApiConversion::result);
+    }
+
+    @Override
+    public Uni<List<Revision>> history(String name) {
+        return client.readClear(ReadOptions.LINEARIZABLE).map(state -> state.historyOf(name));
+    }
+
+    @Override
+    public Uni<List<PropertyChange>> diff(long from, long to, String prefix) {
+        return client.readClear(ReadOptions.LOCAL.withMinRevision(Math.max(from, to)))
+                .map(state -> state.diff(from, to, prefix));
+    }
+
+    @Override
+    public Uni<Long> rollback(long toRevision, String prefix, WriteOptions options) {
+        Transaction rollback = ApiConversion.rollback(toRevision, options);
+        Uni<Long> made = client.by(options).flatMap(by -> client.write(write(Write.Kind.ROLLBACK, rollback.named(by), options)
+                .about(new Target.EarlierRevision(toRevision, prefix)))).map(written -> written.rollback().revision());
+        return followed(made, Long::longValue, options);
+    }
+
+    private Uni<Outcome.Applied> write(Transaction transaction, WriteOptions options) {
+        Uni<Written> made = client.by(options)
+                .flatMap(by -> client.write(write(Write.Kind.CHANGE, transaction.named(by), options)
+                        .scheduled(Schedule.of(options.at(), options.until()))
+                        .tried(trial != null ? trial : TrialBeforeWrite.of(options))));
+        return followed(made.map(written -> clear(written.applied())), Outcome.Applied::revision, options);
+    }
+
+    /** See {@link WriteOptions#awaitingBeans}. */
+    private <T> Uni<T> followed(Uni<T> write, ToLongFunction<T> revision, WriteOptions options) {
+        return !options.awaitsBeans() ? write
+                : Uni.createFrom().deferred(() -> !client.mayAwaitApplication() ? write
+                        : write.call(result -> requireFollowed(revision.applyAsLong(result), options.timeout())));
+    }
+
+    private Uni<?> requireFollowed(long revision, Duration timeout) {
+        return client.awaitApplication(revision, timeout).invoke(answer -> {
+            String made = "revision " + revision + " was written, but ";
+            List<RejectedValues> rejected = answer
+                    .orElseThrow(() -> new NotFollowed(made + "the beans have not followed within " + timeout, revision));
+            if (!rejected.isEmpty()) {
+                throw new NotFollowed(made + rejected.stream()
+                        .map(it -> it.place() + " can't use " + String.join(", ", it.names()) + " (" + it.reason() + ")")
+                        .collect(Collectors.joining("; ")), revision);
+            }
+        });
+    }
+
+    private static Write write(Write.Kind kind, Transaction transaction, WriteOptions options) {
+        return Write.of(Write.Origin.JAVA, kind, transaction, options.timeout());
+    }
+
+    /** With secrets in clear text. */
+    private Outcome.Applied clear(Outcome.Applied outcome) {
+        return new Outcome.Applied(outcome.revision(), outcome.succeeded(), outcome.results().stream().map(it -> {
+            Property written = it.property();
+            return written == null ? it
+                    : new Outcome.Result(it.name(), client.validator().encryption().clear(written), it.existed());
+        }).toList(), outcome.repeated());
+    }
+
+    @Override
+    public Uni<List<PlannedChange>> planned(String prefix) {
+        return client.readClear(ReadOptions.LINEARIZABLE)
+                .map(state -> state.plans().stream().filter(it -> it.name().startsWith(prefix)).toList());
+    }
+
+    @Override
+    public Uni<Boolean> cancelPlanned(String name) {
+        WriteOptions options = WriteOptions.DEFAULTS;
+        return client.by(options)
+                .flatMap(by -> client.write(write(Write.Kind.CANCEL, new Transaction(by, null, null, List.of()), options)
+                        .about(new Target.PlanOfProperty(name))))
+                .map(written -> true)
+                // Nothing is planned.
+                .onFailure(RejectedWrite.class).recoverWithItem(false);
+    }
+
+    @Override
+    public ConfigSnapshot snapshot() {
+        return client.clearState().table();
+    }
+
+    @Override
+    public Uni<ConfigSnapshot> awaitRevision(long revision, Duration timeout) {
+        return client.readClear(ReadOptions.LOCAL.withMinRevision(revision).withTimeout(timeout))
+                .map(ClearState::table);
+    }
+
+    @Override
+    public Multi<WatchEvent> watch(String prefix, ReadOptions options) {
+        return client.watch(WatchStart.withSnapshot(prefix, options).withClearText());
+    }
+
+    @Override
+    public Multi<WatchEvent> watch(String prefix, long from, ReadOptions options) {
+        return watch(prefix, from, "", options);
+    }
+
+    @Override
+    public Multi<WatchEvent> watch(String prefix, long from, String clusterId, ReadOptions options) {
+        return client.watch(WatchStart.after(from, prefix, options).in(clusterId).withClearText());
+    }
+
+    @Override
+    public String clusterId() {
+        return client.clusterId();
+    }
+}

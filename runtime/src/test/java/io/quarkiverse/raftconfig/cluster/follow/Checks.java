@@ -1,0 +1,176 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.InSession;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+
+/** What must hold in every run, after every event. */
+final class Checks {
+    private final Tree tree;
+    final Latencies latencies = new Latencies();
+    private long lastWrite;
+
+    Checks(Tree tree) {
+        this.tree = tree;
+    }
+
+    /** A follower shows another state than before. */
+    void shown(Follower follower, @Nullable FeedStatus before, FeedStatus after) {
+        PublishedState state = after.state();
+        PublishedState truth = tree.truth.stateAt(after.cluster(), state.revision());
+        if (truth == null) {
+            throw failure("a follower shows a revision that never was", follower);
+        }
+        require(truth.properties().equals(state.properties())
+                && truth.propertiesHash() == state.propertiesHash() && truth.sizeBytes() == state.sizeBytes()
+                && truth.namesRevision() == state.namesRevision(), "a follower shows a state that never was", follower);
+        require(state.history().newestRevision() == state.revision() && state.history().newestFirst().stream().limit(1)
+                .allMatch(it -> it.equals(truth.history().find(it.revision()))),
+                "a follower shows a history that never was", follower);
+        Long seen = follower.seen.put(after.cluster(), state.revision());
+        require(seen == null || seen <= state.revision(), "the revision of a follower falls", follower);
+        if (before != null) {
+            latencies.shown(before.state().revision(), state.revision(), tree.now());
+            boolean isSameCluster = before.cluster().equals(after.cluster());
+            require(isSameCluster || seen == null, "a follower returns to a cluster that it has left", follower);
+            boolean isLater = state.repairs() > before.state().repairs()
+                    || (state.repairs() == before.state().repairs() && state.lastApplied() > before.state().lastApplied());
+            require(isLater, "readers take a state for an earlier one", follower);
+        }
+    }
+
+    /** A follower notices soon that nobody confirms the state of its source any more. It only stays to get a later state. */
+    void leavesWhoIsCutOff(Follower follower) {
+        Node source = follower.source();
+        FeedStatus remote = source == null || !follower.hearsSource() ? null : source.serving.feedStatus();
+        if (remote == null || tree.now() - remote.confirmedAtMillis() < Timing.AGE_MILLIS_MAX + 3_000) {
+            return;
+        }
+        FeedStatus local = follower.feedStatus();
+        require(local == null
+                || (local.cluster().equals(remote.cluster()) && local.state().revision() < remote.state().revision()),
+                "a follower stays with a source that is cut off", follower);
+    }
+
+    /** A follower writes, and looks at the result when it has the answer. */
+    void write(Follower follower) {
+        FeedStatus begun = follower.feedStatus();
+        if (begun != null) {
+            String name = "write." + ++lastWrite;
+            Transaction change = new Transaction("bob", null, null, List.of(new Change(name, "1", Expectation.none()),
+                    new Change("write." + (lastWrite - 20), null, Expectation.none())));
+            InSession write = new InSession(lastWrite, 1, begun.state().lastApplied(), change);
+            follower.ask(new Question.Write(begun.cluster(), Bytes.wrap(CommandCodec.encode(write))), reply -> {
+                FeedStatus now = follower.feedStatus();
+                if (reply instanceof Reply.Written written && now != null) {
+                    tree.count("writes");
+                    acknowledge(written.place());
+                    require(now.has(written.place()), "an answered write is not visible", follower);
+                    Property made = now.state().find(name);
+                    require(made == null || made.version() == 1, "a write was made twice", follower);
+                }
+            });
+        }
+    }
+
+    private void acknowledge(Place place) {
+        Truth.Cluster living = tree.truth.living();
+        if (living.id.equals(place.cluster())) {
+            living.acknowledged = Math.max(living.acknowledged, place.revision());
+        }
+    }
+
+    void read(Follower follower) {
+        ClusterId cluster = tree.truth.living().id;
+        long acknowledged = tree.truth.living().acknowledged;
+        // Every other one is for a dry run.
+        Bytes dryRun = tree.counts.getOrDefault("reads", 0L) % 2 == 0 ? null : Bytes.wrap(new byte[] { 1 });
+        follower.ask(new Question.Read(dryRun), reply -> {
+            FeedStatus now = follower.feedStatus();
+            if (reply instanceof Reply.ReadAt && now != null) {
+                tree.count("reads");
+                require(!now.cluster().equals(cluster) || now.state().revision() >= acknowledged,
+                        "a linearizable read misses a write", follower);
+            }
+        });
+    }
+
+    /** A member asks an application about new values. */
+    void askApplication(Member member, Build build) {
+        member.check(build, reply -> {
+            if (reply instanceof Reply.Checked) {
+                tree.count("checks");
+                require(reply.equals(answerOf(build)), "another application answers", member);
+            }
+        });
+    }
+
+    static Reply answerOf(Build build) {
+        return new Reply.Checked(List.of(new Reply.Problem(build.application(), build.schema())));
+    }
+
+    /** After {@link #healed}: the members know all applications, and each answers, unless the one asked is just moving. */
+    void allApplicationsAnswer() {
+        for (Build build : Tree.BUILDS) {
+            long before = tree.counts.getOrDefault("checks", 0L);
+            for (int i = 0; i < 5 && tree.counts.getOrDefault("checks", 0L) == before; i++) {
+                tree.members.stream().filter(it -> it.serving.builds().contains(build)).findFirst()
+                        .ifPresent(it -> askApplication(it, build));
+                tree.time.passMillis(1_000);
+            }
+            if (tree.counts.getOrDefault("checks", 0L) == before) {
+                throw new AssertionError("seed " + tree.seed + ": no member can ask " + build);
+            }
+        }
+    }
+
+    /** All faults have ended: there is a moment at which all followers are current, and counted. */
+    void healed(long withinMillis) {
+        long end = tree.now() + withinMillis;
+        while (!counted().equals(all()) || lost() > 0) {
+            if (tree.now() > end) {
+                throw new AssertionError("seed " + tree.seed + ": after " + withinMillis + " ms without faults, " + lost()
+                        + " followers are behind, in a ring or without a source; counted: " + counted() + " of " + all());
+            }
+            tree.time.passMillis(100);
+        }
+    }
+
+    private long lost() {
+        Truth.Cluster living = tree.truth.living();
+        return tree.followers.stream().filter(follower -> {
+            FeedStatus now = follower.feedStatus();
+            List<Node> path = follower.path();
+            return now == null || !now.has(new Place(living.id, living.newest().revision()))
+                    || !(path.get(path.size() - 1) instanceof Member);
+        }).count();
+    }
+
+    private SubtreeSummary all() {
+        return new SubtreeSummary(tree.followers.size(), tree.truth.living().newest().revision());
+    }
+
+    private SubtreeSummary counted() {
+        return tree.members.stream().map(member -> member.serving.below()).reduce(SubtreeSummary.NONE, SubtreeSummary::and);
+    }
+
+    private void require(boolean holds, String what, Node where) {
+        if (!holds) {
+            throw failure(what, where);
+        }
+    }
+
+    private AssertionError failure(String what, Node where) {
+        return new AssertionError("seed " + tree.seed + ", " + tree.now() + " ms: " + what + ": " + where);
+    }
+}

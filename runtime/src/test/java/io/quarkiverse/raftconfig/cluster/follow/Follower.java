@@ -1,0 +1,188 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+
+/** The host of a {@link Following}: what a follower does with its effects. */
+final class Follower extends Node {
+    private final FollowSettings settings;
+    private final int followersMax;
+    private final Build build;
+    private final Map<Long, Link> sources = new HashMap<>();
+    private Following following;
+    private long wakeAt = Long.MAX_VALUE;
+    private @Nullable Link source;
+    private final Map<Long, Consumer<Reply>> open = new HashMap<>();
+    private long lastId;
+    /** What the application has seen since the process started. */
+    final Map<Object, Long> seen = new HashMap<>();
+
+    Follower(Tree tree, FollowSettings settings, int followersMax, Build build) {
+        super(tree, settings.address() == null ? "" : settings.address(), followersMax);
+        this.settings = settings;
+        this.followersMax = followersMax;
+        this.build = build;
+        this.following = new Following(settings, serving, tree.generator);
+    }
+
+    void start() {
+        isUp = true;
+        seen.clear();
+        serving = new Serving(followersMax);
+        following = new Following(settings, serving, tree.generator);
+        following.runs(build);
+        step(new FollowInput.TimePassed());
+    }
+
+    @Override
+    void kill() {
+        super.kill();
+        Map.copyOf(sources).values().forEach(Link::close);
+        sources.clear();
+        source = null;
+        open.clear();
+    }
+
+    @Nullable
+    FeedStatus feedStatus() {
+        return serving.feedStatus();
+    }
+
+    void step(FollowInput input) {
+        if (!isUp) {
+            return;
+        }
+        FeedStatus before = feedStatus();
+        FollowEffects effects = following.step(tree.now(), input);
+        for (FollowEffects.Close close : effects.close()) {
+            tree.count(close.reason() == Reason.RING ? "rings broken" : close.reason().name());
+            Link link = sources.remove(close.link());
+            if (link != null) {
+                link.close();
+            }
+        }
+        effects.dial().forEach(this::dial);
+        for (FollowEffects.Send send : effects.send()) {
+            Link link = sources.get(send.link());
+            if (link != null) {
+                link.sendUp(send.frame());
+            }
+        }
+        FeedStatus after = feedStatus();
+        if (after != null && !after.equals(before)) {
+            shown(before, after);
+            drain();
+        }
+        for (FollowEffects.Answered answered : effects.answers()) {
+            if (answered.ticket().link() == Ticket.OWN) {
+                Optional.ofNullable(open.remove(answered.ticket().id())).ifPresent(it -> it.accept(answered.reply()));
+            } else {
+                answer(answered.ticket(), answered.reply());
+            }
+        }
+        wakeAt(effects.wakeAtMillis());
+    }
+
+    private void wakeAt(long millis) {
+        if (millis < wakeAt || wakeAt <= tree.now()) {
+            wakeAt = millis;
+            tree.time.schedule(Math.max(1, millis - tree.now()) * 1000, () -> {
+                if (wakeAt == millis) {
+                    wakeAt = Long.MAX_VALUE;
+                    step(new FollowInput.TimePassed());
+                }
+            });
+        }
+    }
+
+    private void shown(@Nullable FeedStatus before, FeedStatus after) {
+        PublishedState state = after.state();
+        if (before != null && before.state() == state) {
+            return;
+        }
+        tree.checks.shown(this, before, after);
+        if (before != null && !before.cluster().equals(after.cluster())) {
+            tree.count("clusters changed");
+        } else if (before != null && state.revision() > before.state().revision() + 1) {
+            tree.count(state.repairs() == before.state().repairs() ? "merged steps" : "whole states again");
+        }
+    }
+
+    private void dial(FollowEffects.Dial dial) {
+        Node above = tree.resolve(dial.address());
+        long latencyMicros = tree.latencyMicros();
+        if (above == null || !above.isUp || above == this) {
+            tree.time.schedule(latencyMicros, () -> step(new FollowInput.Closed(dial.link())));
+        } else if (above.isCut == isCut) {
+            Link link = above.accept(this, dial.link(), latencyMicros);
+            sources.put(dial.link(), link);
+            tree.slowDown(link);
+            tree.time.schedule(2 * latencyMicros, () -> step(new FollowInput.Connected(dial.link())));
+        }
+    }
+
+    @Override
+    void receivedFromAbove(Link link, Frame frame) {
+        FeedStatus ownStatus = feedStatus();
+        if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
+            Consumer<Reply> asker = reply -> link.sendUp(new Frame.Answer(ask.id(), reply));
+            if (check.build().equals(build)) {
+                asker.accept(Checks.answerOf(build));
+            } else {
+                check(check.build(), asker);
+            }
+            return;
+        } else if (frame instanceof Frame.Alive alive) {
+            boolean isBehind = ownStatus != null && ownStatus.cluster().equals(alive.cluster())
+                    && alive.revision() < ownStatus.state().revision();
+            if (isBehind) {
+                tree.count("sources behind");
+            }
+        } else if (frame instanceof Frame.Part part && !link.hasBegun) {
+            link.hasBegun = true;
+            if (ownStatus != null && part.bytes().toArray()[1] != 1) {
+                tree.count("resumes");
+            }
+        }
+        step(new FollowInput.Received(link.belowId, frame));
+        if (frame instanceof Frame.Alive && sources.containsKey(link.belowId)) {
+            source = link;
+        }
+    }
+
+    @Override
+    void closedAbove(Link link) {
+        if (sources.remove(link.belowId) != null) {
+            step(new FollowInput.Closed(link.belowId));
+        }
+    }
+
+    @Override
+    void asked(FollowInput.Ask ask) {
+        step(ask);
+    }
+
+    @Override
+    @Nullable
+    Node source() {
+        return source == null || !sources.containsKey(source.belowId) ? null : source.above;
+    }
+
+    /** Whether the connection to the source works, and is not slow. */
+    boolean hearsSource() {
+        return isUp && source != null && source.isFast();
+    }
+
+    /** The application asks. */
+    void ask(Question question, Consumer<Reply> caller) {
+        open.put(++lastId, caller);
+        step(new FollowInput.Ask(new Ticket(Ticket.OWN, lastId), 10_000, question));
+    }
+}

@@ -1,0 +1,124 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.InSession;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.Bytes;
+
+/** A simple model of a member: it applies what the cluster commits, sooner or later, and knows whether that is all. */
+final class Member extends Node {
+    Truth.Cluster cluster;
+    PublishedState state;
+    private long confirmedAtMillis;
+    /** Whether the other members can't reach it, though followers can. */
+    boolean isLost;
+    /** How long it takes to apply. */
+    long lagMillis = 2;
+
+    Member(Tree tree, String address) {
+        super(tree, address, tree.options.followersOfMember());
+        this.cluster = tree.truth.living();
+        this.state = cluster.newest();
+    }
+
+    boolean isLeader() {
+        return tree.leader == this;
+    }
+
+    /** Whether a majority is within reach. */
+    boolean hearsLeader() {
+        return isUp && !isCut && !isLost && cluster == tree.truth.living();
+    }
+
+    void committed() {
+        Truth.Cluster current = cluster;
+        PublishedState newest = current.newest();
+        if (hearsLeader()) {
+            tree.time.schedule(isLeader() ? 0 : lagMillis * 1000, () -> apply(current, newest));
+        }
+    }
+
+    private void apply(Truth.Cluster current, PublishedState next) {
+        if (isUp && cluster == current && next.lastApplied() > state.lastApplied()) {
+            state = next;
+            publish();
+        }
+    }
+
+    void join(Truth.Cluster other) {
+        cluster = other;
+        state = other.newest();
+        publish();
+    }
+
+    /** Once a second, and when the state has changed. */
+    void publish() {
+        if (isUp) {
+            boolean isFormer = cluster != tree.truth.living();
+            if (isFormer ? tree.isFormerClusterAlive && !isCut : hearsLeader() && state == cluster.newest()) {
+                confirmedAtMillis = tree.now();
+            }
+            serving.publish(new FeedStatus(cluster.id, state, confirmedAtMillis, List.of(), tree.truth.before(cluster)));
+            drain();
+        }
+    }
+
+    /** The leader serves nobody while others can. */
+    void limit() {
+        List<String> others = tree.members.stream().filter(it -> it != this && it.hearsLeader()).map(it -> it.address).toList();
+        serving.limit(tree.now(), isLeader() && !others.isEmpty() ? 0 : tree.options.followersOfMember(), others);
+    }
+
+    void restart() {
+        isUp = true;
+        serving = new Serving(tree.options.followersOfMember());
+        limit();
+        publish();
+    }
+
+    @Override
+    void asked(FollowInput.Ask ask) {
+        tree.time.schedule(5_000, () -> {
+            if (!hearsLeader()) {
+                return;
+            }
+            Truth.Cluster current = cluster;
+            Question question = ask.question();
+            if (question instanceof Question.Write write && !write.cluster().equals(current.id)) {
+                answer(ask.ticket(), new Reply.Failed(Reply.QuestionFailure.OUTCOME_UNKNOWN, "it began in another cluster"));
+            } else if (question instanceof Question.Write write) {
+                InSession command = (InSession) CommandCodec.decode(write.command().toArray());
+                Outcome outcome = tree.truth.apply(command, tree.now());
+                tree.committed();
+                Place place = new Place(current.id, current.newest().revision());
+                answer(ask.ticket(), new Reply.Written(place, Bytes.wrap(OutcomeCodec.encode(outcome)), Verdicts.NOT_ASKED));
+            } else if (question instanceof Question.Read read) {
+                if (read.command() != null) {
+                    tree.count("dry runs");
+                }
+                answer(ask.ticket(), new Reply.ReadAt(new Place(current.id, current.newest().revision()), Verdicts.NOT_ASKED));
+            }
+        });
+    }
+
+    @Override
+    void receivedFromAbove(Link link, Frame frame) {
+        throw new AssertionError("a member follows nobody");
+    }
+
+    @Override
+    void closedAbove(Link link) {
+    }
+
+    @Override
+    @Nullable
+    Node source() {
+        return null;
+    }
+}

@@ -1,0 +1,146 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.raft.Bytes;
+
+/** What members and followers of the simulation have in common: they serve. */
+abstract class Node {
+    final Tree tree;
+    final String address;
+    final Map<Long, Link> followers = new TreeMap<>();
+    Serving serving;
+    boolean isUp = true;
+    boolean isCut;
+    private long lastLink;
+    private final Map<Ticket, Consumer<Reply>> questions = new HashMap<>();
+    private long lastQuestion;
+    /** To followers. */
+    long bytesSent;
+
+    Node(Tree tree, String address, int followersMax) {
+        this.tree = tree;
+        this.address = address;
+        this.serving = new Serving(followersMax);
+    }
+
+    /** Sends all that there is, to all that have room. */
+    final void drain() {
+        long now = tree.now();
+        for (Link link : followers.values()) {
+            drain(now, link);
+        }
+    }
+
+    private void drain(long now, Link link) {
+        while (isUp && link.hasRoom()) {
+            Frame frame = serving.next(now, link.aboveId);
+            if (frame == null) {
+                return;
+            }
+            link.sendDown(frame);
+        }
+    }
+
+    /** Twice a second, if it has followers. */
+    final void tick() {
+        if (!followers.isEmpty()) {
+            drain();
+            for (long over : serving.over(tree.now())) {
+                Link link = followers.get(over);
+                if (link != null) {
+                    closedBelow(link);
+                    link.close();
+                }
+            }
+        }
+    }
+
+    final Link accept(Follower below, long belowId, long latencyMicros) {
+        Link link = new Link(tree.time, this, below, ++lastLink, belowId, latencyMicros);
+        followers.put(link.aboveId, link);
+        return link;
+    }
+
+    /** Asks an instance of this build, which follows this node. */
+    final void check(Build build, Consumer<Reply> caller) {
+        long id = ++lastQuestion;
+        long link = serving.ask(id, 1_000, new Question.Check(build, Bytes.EMPTY, null));
+        if (link == Ticket.OWN) {
+            caller.accept(new Reply.Failed(Reply.QuestionFailure.NO_LEADER, "no such build"));
+        } else {
+            questions.put(new Ticket(link, id), caller);
+            drain();
+        }
+    }
+
+    final void receivedFromBelow(Link link, Frame frame) {
+        if (frame instanceof Frame.Answer answer) {
+            Optional.ofNullable(questions.remove(new Ticket(link.aboveId, answer.id())))
+                    .ifPresent(it -> it.accept(answer.reply()));
+        }
+        if (followers.containsKey(link.aboveId)) {
+            FollowInput.Ask ask = serving.received(tree.now(), link.aboveId, frame, true);
+            if (ask != null) {
+                asked(ask);
+            }
+            if (frame instanceof Frame.Follow follow && follow.address() != null) {
+                // Another follower may have been referred to this one.
+                drain();
+            } else if (!(frame instanceof Frame.Report)) {
+                drain(tree.now(), link);
+            }
+        }
+    }
+
+    final void closedBelow(Link link) {
+        if (followers.remove(link.aboveId) != null) {
+            serving.closed(link.aboveId);
+        }
+    }
+
+    final void answer(Ticket ticket, Reply reply) {
+        serving.answer(ticket, reply);
+        drain();
+    }
+
+    /** The process dies, and forgets everything. */
+    void kill() {
+        isUp = false;
+        List.copyOf(followers.values()).forEach(link -> {
+            closedBelow(link);
+            link.close();
+        });
+    }
+
+    abstract void asked(FollowInput.Ask ask);
+
+    abstract void receivedFromAbove(Link link, Frame frame);
+
+    abstract void closedAbove(Link link);
+
+    @Override
+    public String toString() {
+        return address.isEmpty() ? "a follower" : address;
+    }
+
+    /** The node that it follows. */
+    abstract @Nullable Node source();
+
+    /** This node, its source, and so on: up to a member, or once around a ring. */
+    final List<Node> path() {
+        List<Node> path = new ArrayList<>();
+        for (Node node = this; node != null && !path.contains(node); node = node.source()) {
+            path.add(node);
+        }
+        return path;
+    }
+}

@@ -1,0 +1,230 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.sim.VirtualTime;
+
+/** Three members and their followers, in one thread and virtual time. The same seed gives the same run. */
+final class Tree {
+    /** Of the applications on the followers. */
+    static final List<Build> BUILDS = List.of(new Build("orders", "1"), new Build("orders", "2"), new Build("shop", "1"));
+
+    final VirtualTime time = new VirtualTime();
+    final long seed;
+    final Options options;
+    final Random random;
+    /** For the followers. */
+    final RandomGenerator generator;
+    final Truth truth;
+    final Checks checks = new Checks(this);
+    final List<Member> members = new ArrayList<>();
+    final List<Follower> followers = new ArrayList<>();
+    final SortedMap<String, Long> counts = new TreeMap<>();
+    Member leader;
+    private boolean isFaulty;
+    /** Whether the members that a recovery has left behind go on as if nothing had happened. */
+    boolean isFormerClusterAlive;
+
+    /**
+     * @param serving so many of the followers serve others
+     * @param followersMax how many a follower serves
+     * @param moveMillis the mean time after which a follower moves to another source
+     */
+    record Options(int followers, int serving, int followersMax, int followersOfMember, long moveMillis) {
+    }
+
+    Tree(long seed, Options options) {
+        this.seed = seed;
+        this.options = options;
+        this.random = new Random(seed);
+        this.generator = new SplittableRandom(seed);
+        this.truth = new Truth(random);
+        for (String name : List.of("a", "b", "c")) {
+            members.add(new Member(this, name));
+        }
+        leader = members.get(0);
+        List<String> addresses = new ArrayList<>(List.of("members", "members"));
+        if (options.followers < 1_000) {
+            // Followers that know each other, which is what rings are made of.
+            addresses.add("followers");
+        }
+        for (int i = 0; i < options.followers; i++) {
+            String address = i < options.serving ? "f" + i : null;
+            followers.add(new Follower(this, new FollowSettings(addresses, address, 10_000, options.moveMillis / 2,
+                    options.moveMillis * 3 / 2), address == null ? 0 : options.followersMax,
+                    BUILDS.get(i % BUILDS.size())));
+        }
+        members.forEach(Member::limit);
+        every(1_000, () -> members.forEach(Member::publish));
+        every(1_000, () -> followers.forEach(checks::leavesWhoIsCutOff));
+        every(500, () -> {
+            members.forEach(Node::tick);
+            followers.subList(0, options.serving).forEach(Node::tick);
+        });
+    }
+
+    long now() {
+        return time.nowMillis();
+    }
+
+    void count(String what) {
+        counts.merge(what, 1L, Long::sum);
+    }
+
+    long latencyMicros() {
+        return 19_000L + random.nextInt(2_000);
+    }
+
+    void every(long millis, Runnable task) {
+        time.schedule(millis * 1000, () -> {
+            task.run();
+            every(millis, task);
+        });
+    }
+
+    /** As DNS: a name may have several addresses. */
+    @Nullable
+    Node resolve(String address) {
+        return switch (address) {
+            case "members" -> members.get(random.nextInt(members.size()));
+            case "followers" -> followers.get(random.nextInt(options.serving));
+            default -> address.startsWith("f") ? followers.get(Integer.parseInt(address.substring(1)))
+                    : members.stream().filter(it -> it.address.equals(address)).findFirst().orElse(null);
+        };
+    }
+
+    /** Some connections are slow, while there are faults. */
+    void slowDown(Link link) {
+        if (isFaulty && random.nextInt(20) == 0) {
+            link.bytesPerMilli = 1;
+        }
+    }
+
+    void change() {
+        truth.change(now());
+        checks.latencies.committed(truth.living().newest().revision(), now());
+        committed();
+    }
+
+    void committed() {
+        members.forEach(Member::committed);
+    }
+
+    void lead(Member next) {
+        leader = next;
+        members.forEach(Member::limit);
+    }
+
+    /** Changes and faults for {@code millis}. */
+    void runFaulty(long millis) {
+        isFaulty = true;
+        for (long end = now() + millis; now() < end;) {
+            time.passMillis(1 + random.nextInt(200));
+            if (random.nextInt(2) == 0) {
+                change();
+            }
+            Follower anyone = followers.get(random.nextInt(followers.size()));
+            if (random.nextInt(10) == 0 && anyone.isUp) {
+                checks.write(anyone);
+            } else if (random.nextInt(10) == 0 && anyone.isUp) {
+                checks.read(anyone);
+            }
+            if (random.nextInt(10) == 0) {
+                checks.askApplication(members.get(random.nextInt(members.size())), BUILDS.get(random.nextInt(BUILDS.size())));
+            }
+            fault();
+        }
+    }
+
+    private void fault() {
+        Member member = members.get(random.nextInt(members.size()));
+        Follower follower = followers.get(random.nextInt(random.nextBoolean() ? options.serving : followers.size()));
+        switch (random.nextInt(100)) {
+            case 0, 1 -> toggle(follower);
+            case 2 -> follower.isCut = !follower.isCut;
+            case 3 -> {
+                member.isCut = !member.isCut;
+                members.forEach(Member::limit);
+            }
+            case 4 -> member.lagMillis = random.nextBoolean() ? 2 : 3_000;
+            case 5 -> lead(member);
+            case 6 -> toggle(member);
+            case 7 -> {
+                if (random.nextInt(2) == 0) {
+                    refound(member);
+                }
+            }
+            default -> {
+            }
+        }
+    }
+
+    void toggle(Node node) {
+        if (node.isUp) {
+            node.kill();
+        } else if (node instanceof Member member) {
+            member.restart();
+        } else if (node instanceof Follower follower) {
+            follower.start();
+        }
+    }
+
+    /** A member is recovered alone, or a backup is restored. Some others go on as ghosts of the former cluster. */
+    void refound(Member survivor) {
+        boolean isRecovered = random.nextBoolean();
+        PublishedState from = survivor.state;
+        if (!survivor.isUp || from.revision() == 0 || survivor.cluster != truth.living()) {
+            return;
+        }
+        truth.refound(from, isRecovered);
+        survivor.isCut = false;
+        survivor.join(truth.living());
+        leader = survivor;
+        isFormerClusterAlive = random.nextBoolean();
+        List<Member> others = members.stream().filter(member -> member != survivor).toList();
+        if (isFormerClusterAlive) {
+            // First followers find only the new cluster, and then only the former one.
+            others.forEach(other -> other.isCut = true);
+            time.schedule(15_000_000, () -> {
+                others.forEach(other -> other.isCut = false);
+                survivor.isCut = isFaulty;
+            });
+            time.schedule(40_000_000, () -> survivor.isCut = false);
+        }
+        others.forEach(other -> time.schedule((isFormerClusterAlive ? 40_000L : random.nextInt(40_000)) * 1000,
+                () -> other.join(truth.living())));
+        members.forEach(Member::limit);
+    }
+
+    /** All faults end, except that one member may never hear from the others again. */
+    void heal() {
+        isFaulty = false;
+        isFormerClusterAlive = false;
+        for (Member member : members) {
+            member.isCut = false;
+            member.lagMillis = 2;
+            if (!member.isUp) {
+                member.restart();
+            }
+            member.join(truth.living());
+        }
+        members.get(random.nextInt(members.size())).isLost = random.nextBoolean();
+        leader = members.stream().filter(member -> !member.isLost).findFirst().orElseThrow();
+        for (Follower follower : followers) {
+            follower.isCut = false;
+            if (!follower.isUp) {
+                follower.start();
+            }
+        }
+        members.forEach(Member::limit);
+    }
+}

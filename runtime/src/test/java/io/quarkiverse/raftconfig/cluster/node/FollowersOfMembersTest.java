@@ -1,0 +1,224 @@
+package io.quarkiverse.raftconfig.cluster.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
+import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.SubtreeSummary;
+import io.quarkiverse.raftconfig.cluster.node.trial.Checked;
+import io.quarkiverse.raftconfig.cluster.node.trial.CheckingValues;
+import io.quarkiverse.raftconfig.cluster.node.trial.Followers;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.raft.NodeId;
+
+/** Followers are connected to one member, and counted through each. */
+class FollowersOfMembersTest {
+    private final VirtualCluster cluster = VirtualCluster.running(3, 1);
+    private final List<NodeId> members = List.copyOf(cluster.running());
+    private final List<Build> asked = new ArrayList<>();
+
+    @Test
+    void aMemberWaitsForTheFollowersOfAllMembers() {
+        // given two members with followers, of which one is behind
+        cluster.node(members.get(0)).serves(followers(new Reply.Awaited(3, 1, 0)));
+        cluster.node(members.get(1)).serves(followers(new Reply.Awaited(20, 0, 2)));
+
+        // then each member counts all of them
+        for (NodeId member : members) {
+            assertThat(await(member)).isEqualTo(new Reply.Awaited(23, 1, 2));
+        }
+
+        // when one of the members is gone, then only the others are counted
+        cluster.crash(members.get(0));
+        assertThat(await(members.get(2))).isEqualTo(new Reply.Awaited(20, 0, 2));
+    }
+
+    @Test
+    void aMemberThatDoesNotAnswerDelaysTheOthersUntilTheTimeout() {
+        cluster.node(members.get(0)).serves(followers(new CompletableFuture<>()));
+        cluster.node(members.get(1)).serves(followers(new Reply.Awaited(20, 0, 2)));
+        long begunAt = cluster.time().nowMillis();
+        assertThat(await(members.get(1))).isEqualTo(new Reply.Awaited(20, 0, 2));
+        assertThat(cluster.time().nowMillis() - begunAt).isBetween(500L, 600L);
+    }
+
+    @Test
+    void aMemberAsksTheOtherApplicationsAboutNewValues() {
+        // given a member with another build of the application than the others, and a follower of that member
+        runs(members.get(0), new Build("shop", "1"));
+        runs(members.get(1), new Build("shop", "1"));
+        runs(members.get(2), new Build("shop", "2"));
+        cluster.node(members.get(2)).serves(new Following(new Build("orders", "1")));
+        cluster.time().passMillis(100);
+
+        // then each of the others asks one instance of both
+        Checked checked = check(members.get(0));
+        assertThat(checked.verdicts().unchecked()).isEmpty();
+        assertThat(checked.violations()).extracting(Violation::message).containsExactly(
+                "can't be used by the application orders: it is asked as a follower",
+                "can't be used by the application shop (build 2): it is asked as a member");
+        assertThat(asked).containsExactlyInAnyOrder(new Build("shop", "2"), new Build("orders", "1"));
+
+        // when that member is gone, then there is nobody to ask
+        cluster.crash(members.get(2));
+        cluster.time().passMillis(5_000);
+        assertThat(check(members.get(0))).isEqualTo(Checked.BY_NOBODY);
+
+        // when it comes back, but its application has not started yet, then this is reported
+        cluster.start(members.get(2));
+        cluster.time().passMillis(5_000);
+        assertThat(check(members.get(0)).verdicts().unchecked()).containsExactly("unknown");
+    }
+
+    @Test
+    void aNewMemberAndTheOthersGetToKnowTheirApplications() {
+        // given members whose applications run
+        Build build = new Build("shop", "1");
+        members.forEach(member -> runs(member, build));
+
+        // when a node joins, and its application starts
+        NodeId joiner = new NodeId("n4");
+        cluster.with(base -> TestSettings.with(base, new MembershipSettings(true, List.of("n1:7420"), null, 3, 0, 0)));
+        cluster.startJoiner(joiner);
+        cluster.time().passMillis(10_000);
+        assertThat(check(members.get(0)).verdicts().unchecked()).containsExactly("unknown");
+        runs(joiner, build);
+        cluster.time().passMillis(100);
+
+        // then all know that there is only one build
+        assertThat(check(members.get(0))).isEqualTo(Checked.BY_NOBODY);
+        assertThat(check(joiner)).isEqualTo(Checked.BY_NOBODY);
+    }
+
+    @Test
+    void checksOfManyBuildsLeaveRoomForReads() {
+        // given 1,024 builds on and behind another member, whose followers don't answer
+        members.forEach(member -> runs(member, new Build("shop", "1")));
+        SortedSet<Build> builds = new TreeSet<>();
+        for (int i = 0; i < 1_023; i++) {
+            builds.add(new Build("app-" + i, "1"));
+        }
+        cluster.node(members.get(1)).serves(new Followers() {
+            @Override
+            public SortedSet<Build> builds() {
+                return builds;
+            }
+
+            @Override
+            public CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
+                asked.add(question.build());
+                return new CompletableFuture<>();
+            }
+        });
+        runs(members.get(1), new Build("shop", "1"));
+        cluster.time().passMillis(100);
+
+        // when two writes wait for them
+        RaftNode node = cluster.node(members.get(0));
+        Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
+        List<CompletionStage<Checked>> checks = List.of(
+                node.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000),
+                node.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000));
+        cluster.time().passMillis(100);
+
+        // then a read is answered
+        assertThat(asked).isNotEmpty();
+        assertThat(node.readsInProgress()).isZero();
+        cluster.get(node.readLinearizable(500));
+        checks.forEach(check -> assertThat(cluster.get(check).verdicts().unchecked()).hasSize(1_023));
+    }
+
+    private Checked check(NodeId through) {
+        Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
+        return cluster
+                .get(cluster.node(through).check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000));
+    }
+
+    private void runs(NodeId member, Build build) {
+        cluster.node(member).runs(new CheckingValues() {
+            @Override
+            public Build build() {
+                return build;
+            }
+
+            @Override
+            public CompletionStage<List<Violation>> problems(Transaction values) {
+                asked.add(build);
+                return CompletableFuture.completedFuture(List.of(new Violation("limit", "is asked as a member")));
+            }
+        });
+    }
+
+    /** One application that follows a member. */
+    private final class Following implements Followers {
+        private final Build build;
+
+        Following(Build build) {
+            this.build = build;
+        }
+
+        @Override
+        public SubtreeSummary below() {
+            return SubtreeSummary.NONE;
+        }
+
+        @Override
+        public CompletionStage<Reply.Awaited> await(long revision, long timeoutMillis) {
+            return CompletableFuture.completedFuture(Reply.Awaited.NOBODY);
+        }
+
+        @Override
+        public SortedSet<Build> builds() {
+            return new TreeSet<>(List.of(build));
+        }
+
+        @Override
+        public CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
+            asked.add(question.build());
+            return CompletableFuture
+                    .completedFuture(new Reply.Checked(List.of(new Reply.Problem("limit", "is asked as a follower"))));
+        }
+
+        @Override
+        public void onNewBuilds(Runnable listener) {
+            listener.run();
+        }
+    }
+
+    private Reply.Awaited await(NodeId through) {
+        return cluster.get(cluster.node(through).awaitOnFollowers(1, 500));
+    }
+
+    private static Followers followers(Reply.Awaited awaited) {
+        return followers(CompletableFuture.completedFuture(awaited));
+    }
+
+    private static Followers followers(CompletionStage<Reply.Awaited> awaited) {
+        return new Followers() {
+            @Override
+            public SubtreeSummary below() {
+                return SubtreeSummary.NONE;
+            }
+
+            @Override
+            public CompletionStage<Reply.Awaited> await(long revision, long timeoutMillis) {
+                return awaited;
+            }
+        };
+    }
+}

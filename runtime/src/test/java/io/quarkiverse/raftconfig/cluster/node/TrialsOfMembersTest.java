@@ -1,0 +1,161 @@
+package io.quarkiverse.raftconfig.cluster.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.node.trial.CheckingValues;
+import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
+import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
+import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.NodeId;
+
+/** Three members try a value for ten seconds. */
+class TrialsOfMembersTest {
+    private final VirtualCluster cluster = VirtualCluster.running(3, 1);
+    private final NodeId leader = cluster.leader();
+    private final NodeId conductor = cluster.follower();
+    private final List<App> apps = new ArrayList<>();
+    private boolean isBad;
+    private boolean isEverywhere;
+    private boolean isIdle;
+
+    @BeforeEach
+    void runApplications() {
+        cluster.get(cluster.put(conductor, "greeting", "old"));
+        for (NodeId id : cluster.running()) {
+            App app = new App(id);
+            apps.add(app);
+            cluster.node(id).runs(app);
+        }
+    }
+
+    @Test
+    void allTryAValueBeforeItIsWritten() {
+        // when the value is tried, and nobody objects
+        ConductedTrial conducted = conduct(conductor);
+        Verdict verdict = cluster.get(conducted.verdict());
+
+        // then one other instance has used it first, and then all do
+        assertThat(verdict.reason()).as("%s", verdict).isEqualTo(Reason.AGREED);
+        assertThat(apps).allMatch(it -> it.tries);
+        App first = apps.stream().min(Comparator.comparingLong(it -> it.sinceMillis)).orElseThrow();
+        assertThat(first.node).isNotIn(conductor, leader);
+        assertThat(apps).filteredOn(it -> !it.equals(first)).allMatch(it -> it.sinceMillis - first.sinceMillis > 5_000);
+
+        // and nobody after the end
+        conducted.end(0);
+        cluster.await(() -> !isTried());
+    }
+
+    @Test
+    void oneThatObjectsProtectsTheOthers() {
+        isBad = true;
+        Verdict verdict = cluster.get(conduct(conductor).verdict());
+
+        assertThat(verdict.reason()).isEqualTo(Reason.OBJECTED);
+        assertThat(verdict.voices()).singleElement().satisfies(it -> {
+            assertThat(it.application()).isEqualTo("shop");
+            assertThat(it.text()).isEqualTo("fails requests");
+        });
+        cluster.await(() -> !isTried());
+        assertThat(apps).filteredOn(it -> it.sinceMillis != 0).hasSize(1);
+    }
+
+    @Test
+    void aProblemThatAllHaveIsNotBlamedOnTheValue() {
+        isEverywhere = true;
+        assertThat(cluster.get(conduct(leader).verdict()).reason()).isEqualTo(Reason.NOT_COMPARABLE);
+    }
+
+    @Test
+    void aTrialNeedsNoLeader() {
+        // given a trial that a follower conducts, in which another follower uses the value first
+        ConductedTrial conducted = conduct(conductor);
+        cluster.await(this::isTried);
+        assertThat(apps).filteredOn(it -> it.tries).extracting(it -> it.node).doesNotContain(leader);
+
+        // when the leader stops, then the others finish the trial
+        cluster.stop(leader);
+        Verdict verdict = cluster.get(conducted.verdict());
+        assertThat(verdict.reason()).as("%s", verdict).isEqualTo(Reason.AGREED);
+    }
+
+    @Test
+    void aValueWithWhichNobodyHasWorkedIsNotWritten() {
+        isIdle = true;
+        Verdict verdict = cluster.get(conduct(conductor).verdict());
+
+        assertThat(verdict.reason()).as("%s", verdict).isEqualTo(Reason.UNJUDGED);
+        cluster.await(() -> !isTried());
+    }
+
+    @Test
+    void theEndOfTheConductorEndsTheTrial() {
+        conduct(conductor);
+        cluster.await(this::isTried);
+        cluster.stop(conductor);
+        cluster.await(() -> !isTried());
+    }
+
+    private ConductedTrial conduct(NodeId through) {
+        RaftNode node = cluster.node(through);
+        Bytes values = Bytes.wrap(CommandCodec.encode(VirtualCluster.write("greeting", "new", null)));
+        Frame.About about = new Frame.About(List.of("greeting"), "ann", through.toString(), 10_000, 0, "");
+        return node.conduct(
+                new ConductedTrial.Values(about, node.state().revision(), values, List.of(), false, () -> false, progress -> {
+                }));
+    }
+
+    private boolean isTried() {
+        return apps.stream().anyMatch(it -> it.tries);
+    }
+
+    private final class App implements CheckingValues {
+        private final NodeId node;
+        private boolean tries;
+        private long sinceMillis;
+
+        App(NodeId node) {
+            this.node = node;
+        }
+
+        @Override
+        public Build build() {
+            return new Build("shop", "1");
+        }
+
+        @Override
+        public CompletionStage<List<Violation>> problems(Transaction values) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+
+        @Override
+        public void tries(Frame.@Nullable Try values) {
+            tries = values != null;
+            sinceMillis = tries ? cluster.time().nowMillis() : sinceMillis;
+        }
+
+        @Override
+        public CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
+            return CompletableFuture.completedFuture(new HealthSample(now,
+                    (tries && isBad) || (phase != Phase.BEFORE && isEverywhere) ? "fails requests" : null, "test", !isIdle));
+        }
+    }
+}

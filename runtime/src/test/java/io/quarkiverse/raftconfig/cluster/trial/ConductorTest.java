@@ -1,0 +1,280 @@
+package io.quarkiverse.raftconfig.cluster.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
+import io.quarkiverse.raftconfig.cluster.follow.Tally;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.Use;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
+import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
+import io.quarkiverse.raftconfig.raft.Bytes;
+
+/** When a trial goes on, and how it ends. {@link TrialsTest} runs whole trials. */
+class ConductorTest {
+    private static final Build SHOP = new Build("shop", "1");
+    private static final Build ORDERS = new Build("orders", "1");
+    /** How long nodes have time to answer at first. */
+    private static final long CALL_MILLIS = 2_000;
+    private static final long TRIAL_MILLIS = 10_000;
+    /** With few instances, one tries the values for six tenths of the time. */
+    private static final long ONE_MILLIS = 6_000;
+    private static final long ALL_MILLIS = 4_000;
+    private static final long LATE_MILLIS = 6_000;
+
+    private final Conductor conductor = conductor(false);
+    private long now;
+
+    @Test
+    void oneInstanceOfEachBuildTriesTheValuesFirst() {
+        // given a shop with three instances, and two that take orders
+        Tally ready = all(3, SHOP, Vote.FINE).and(all(2, ORDERS, Vote.FINE));
+
+        // when all nodes had time to answer
+        assertThat(play(conductor, CALL_MILLIS - Conductor.BEAT_MILLIS, ready).step()).isEqualTo(Step.CALL);
+        Frame.Try next = play(conductor, Conductor.BEAT_MILLIS, ready);
+
+        // then one of each is asked to use the values
+        assertThat(next.step()).isEqualTo(Step.ONE);
+        assertThat(next.one()).containsExactly(ORDERS, SHOP);
+    }
+
+    @Test
+    void alsoWithHundredsOfBuilds() {
+        List<Build> builds = IntStream.range(100, 500).mapToObj(i -> new Build("app-" + i, "1")).toList();
+        Tally ready = builds.stream().map(it -> all(2, it, Vote.FINE)).reduce(Tally.NOBODY, Tally::and);
+
+        assertThat(play(conductor, CALL_MILLIS, ready).one()).isEqualTo(builds);
+    }
+
+    @Test
+    void thenAllTryThemBeforeTheyAreWritten() {
+        // given a trial in its first step
+        play(conductor, CALL_MILLIS, all(3, SHOP, Vote.FINE));
+
+        // when the first instance is fine to the end of the step, then all use the values
+        assertThat(play(conductor, ONE_MILLIS - Conductor.BEAT_MILLIS, one(Vote.FINE)).step()).isEqualTo(Step.ONE);
+        assertThat(play(conductor, Conductor.BEAT_MILLIS, one(Vote.FINE)).step()).isEqualTo(Step.ALL);
+
+        // and when all are fine to the end of the trial, and not before, then the values can be written
+        play(conductor, ALL_MILLIS - Conductor.BEAT_MILLIS, all(3, SHOP, Vote.FINE));
+        assertThat(conductor.verdict()).isNull();
+        play(conductor, Conductor.BEAT_MILLIS, all(3, SHOP, Vote.FINE));
+        assertThat(reason(conductor)).isEqualTo(Reason.AGREED);
+    }
+
+    @Test
+    void ofManyInstancesSomeTryThemBeforeAllDo() {
+        // given 21 instances, of which one is fine with the values
+        play(conductor, CALL_MILLIS, all(21, SHOP, Vote.FINE));
+        assertThat(play(conductor, ONE_MILLIS, one(Vote.FINE)).step()).isEqualTo(Step.SOME);
+
+        // when some are fine too, then all use them
+        assertThat(play(conductor, ALL_MILLIS / 2, all(2, SHOP, Vote.FINE)).step()).isEqualTo(Step.ALL);
+    }
+
+    @Test
+    void oneObjectionIsEnough() {
+        // given a trial in its first step
+        play(conductor, CALL_MILLIS, all(3, SHOP, Vote.FINE));
+
+        // when the instance objects, and the others have no such problem after some time
+        play(conductor, Conductor.BEAT_MILLIS, one(Vote.OBJECTED));
+        assertThat(conductor.verdict()).isNull();
+        play(conductor, 1_500, one(Vote.OBJECTED));
+
+        // then nothing is written, and the verdict says who objects, and why
+        assertThat(reason(conductor)).isEqualTo(Reason.OBJECTED);
+        assertThat(Objects.requireNonNull(conductor.verdict()).why()).isEqualTo("shop a: fails requests");
+    }
+
+    @Test
+    void aProblemThatOthersHaveTooIsNotBlamedOnTheValues() {
+        // given an instance that objects
+        play(conductor, CALL_MILLIS, all(3, SHOP, Vote.FINE));
+
+        // when one of the two others gets a problem without the values
+        play(conductor, 2_000, one(Vote.OBJECTED).and(Tally.UNWELL));
+
+        // then the trial can't judge the values
+        assertThat(reason(conductor)).isEqualTo(Reason.NOT_COMPARABLE);
+    }
+
+    @Test
+    void anInstanceThatDisappearsWithTheValuesEndsTheTrial() {
+        // given an instance that uses the values
+        play(conductor, CALL_MILLIS, all(3, SHOP, Vote.FINE));
+
+        // when it disappears, then another one must not get them
+        play(conductor, Conductor.BEAT_MILLIS, one(Vote.LOST));
+        assertThat(reason(conductor)).isEqualTo(Reason.LOST);
+    }
+
+    @Test
+    void amongManyInstancesOneMayDisappearForAnotherReason() {
+        // given forty instances that use the values
+        play(conductor, CALL_MILLIS, all(40, SHOP, Vote.FINE));
+        play(conductor, ONE_MILLIS, one(Vote.FINE));
+        play(conductor, ALL_MILLIS / 2, all(4, SHOP, Vote.FINE));
+
+        // when two of them disappear, then the trial goes on; a third one is too many
+        play(conductor, Conductor.BEAT_MILLIS, all(38, SHOP, Vote.FINE).and(all(2, SHOP, Vote.LOST)));
+        assertThat(conductor.verdict()).isNull();
+        play(conductor, Conductor.BEAT_MILLIS, all(37, SHOP, Vote.FINE).and(all(3, SHOP, Vote.LOST)));
+        assertThat(reason(conductor)).isEqualTo(Reason.LOST);
+    }
+
+    @Test
+    void aStepWaitsForLateAnswersButNotForEver() {
+        // given an instance that has not answered at the end of its step
+        play(conductor, CALL_MILLIS, all(3, SHOP, Vote.FINE));
+        assertThat(play(conductor, ONE_MILLIS + LATE_MILLIS - Conductor.BEAT_MILLIS, one(Vote.OPEN)).step())
+                .isEqualTo(Step.ONE);
+        assertThat(conductor.verdict()).isNull();
+
+        // when it does not answer for some more time, then the trial ends
+        play(conductor, Conductor.BEAT_MILLIS, one(Vote.OPEN));
+        assertThat(reason(conductor)).isEqualTo(Reason.LOST);
+    }
+
+    @Test
+    void valuesWithWhichAnApplicationDidNothingAreNotWritten() {
+        // given a shop without customers, and an application that takes orders
+        play(conductor, CALL_MILLIS, all(3, SHOP, Vote.FINE).and(all(2, ORDERS, Vote.FINE)));
+        Tally idle = Tally.of(SHOP, new Voice("a", "shop", Vote.FINE, "0 HTTP requests")).using(SHOP, Use.IDLE);
+
+        // when one of each has used the values, then the others don't even get them
+        assertThat(play(conductor, ONE_MILLIS, idle.and(all(1, ORDERS, Vote.FINE))).step()).isEqualTo(Step.ONE);
+
+        // and the verdict says who did nothing
+        assertThat(reason(conductor)).isEqualTo(Reason.UNJUDGED);
+        assertThat(Objects.requireNonNull(conductor.verdict()).why()).endsWith(": shop a: 0 HTTP requests");
+    }
+
+    @Test
+    void itIsEnoughIfOneInstanceOfEachBuildHasWorked() {
+        // given three instances that use the values
+        play(conductor, CALL_MILLIS, all(3, SHOP, Vote.FINE));
+        play(conductor, ONE_MILLIS, one(Vote.FINE));
+
+        // when only one of them has customers, then the values can be written
+        play(conductor, ALL_MILLIS, one(Vote.FINE).and(one(Vote.FINE).using(SHOP, Use.IDLE)));
+        assertThat(reason(conductor)).isEqualTo(Reason.AGREED);
+    }
+
+    @Test
+    void theCallerCanAcceptThatNobodyJudges() {
+        // given a trial of a value for a nightly job
+        Conductor accepting = conductor(true);
+        Tally idle = Tally.of(SHOP, new Voice("a", "shop", Vote.FINE, "")).using(SHOP, Use.IDLE);
+
+        // when the instances have nothing to do, then it can be written all the same
+        play(accepting, CALL_MILLIS + TRIAL_MILLIS, idle);
+        assertThat(reason(accepting)).isEqualTo(Reason.AGREED);
+    }
+
+    @Test
+    void anInstanceOfAnEarlierVersionCanNotJudgeAlone() {
+        // given an instance that does not say what it has done
+        Tally silent = Tally.of(SHOP, new Voice("a", "shop", Vote.FINE, "HTTP requests"));
+        play(conductor, CALL_MILLIS, silent);
+
+        // when it is fine, then all use the values, because another instance may say more
+        assertThat(play(conductor, ONE_MILLIS, silent).step()).isEqualTo(Step.ALL);
+
+        // and when no other one does, then the values are not written
+        play(conductor, ALL_MILLIS, silent);
+        assertThat(reason(conductor)).isEqualTo(Reason.UNJUDGED);
+    }
+
+    @Test
+    void aPropertyThatNobodyDeclaresNeedsNoTrial() {
+        // given an application that declares the property, and one that does not
+        Tally unused = Tally.of(SHOP, voice("a", SHOP, Vote.FINE)).using(SHOP, Use.UNDECLARED);
+        play(conductor, Conductor.BEAT_MILLIS, unused.and(all(1, ORDERS, Vote.FINE)));
+        assertThat(conductor.verdict()).isNull();
+
+        // when only the other one is there, then the value can be written at once
+        play(conductor, Conductor.BEAT_MILLIS, unused);
+        assertThat(reason(conductor)).isEqualTo(Reason.UNDECLARED);
+    }
+
+    @Test
+    void withoutAnInstanceThatIsReadyThereIsNoTrial() {
+        play(conductor, CALL_MILLIS, Tally.UNABLE);
+        assertThat(reason(conductor)).isEqualTo(Reason.NOBODY);
+    }
+
+    @Test
+    void thereIsOneTrialAtATime() {
+        // when an instance already tries other values, then this trial ends at once
+        play(conductor, Conductor.BEAT_MILLIS, all(2, SHOP, Vote.FINE).and(one(Vote.OBJECTED)));
+        assertThat(reason(conductor)).isEqualTo(Reason.BUSY);
+    }
+
+    @Test
+    void aWriteOfOneOfThePropertiesEndsTheTrial() {
+        conductor.overtaken();
+        assertThat(reason(conductor)).isEqualTo(Reason.OVERTAKEN);
+
+        // but when all have agreed, the write itself finds it out
+        Conductor agreed = conductor(false);
+        play(agreed, CALL_MILLIS + TRIAL_MILLIS, one(Vote.FINE));
+        agreed.overtaken();
+        assertThat(reason(agreed)).isEqualTo(Reason.AGREED);
+    }
+
+    @Test
+    void aConductorThatWasPausedGivesUp() {
+        // given a trial in its first step
+        play(conductor, CALL_MILLIS, all(3, SHOP, Vote.FINE));
+
+        // when its conductor was paused for so long that the instances use stored values again, then it knows nothing
+        now += 6_000;
+        play(conductor, 0, one(Vote.FINE));
+        assertThat(reason(conductor)).isEqualTo(Reason.LOST);
+    }
+
+    private static Conductor conductor(boolean acceptsUnjudged) {
+        return new Conductor(0, 1, 7, Bytes.wrap(new byte[] { 1 }), List.of(),
+                new Frame.About(List.of("shop.timeout"), "ann", "a", TRIAL_MILLIS, 0, ""), acceptsUnjudged);
+    }
+
+    private static Reason reason(Conductor conductor) {
+        return Objects.requireNonNull(conductor.verdict()).reason();
+    }
+
+    /** For so long, the nodes say the same. Returns the last sign for them. */
+    private Frame.Try play(Conductor conductor, long millis, Tally tally) {
+        Frame.Try last = conductor.next(now, tally);
+        for (long end = now + millis; now < end;) {
+            now += Conductor.BEAT_MILLIS;
+            last = conductor.next(now, tally);
+        }
+        return last;
+    }
+
+    private static Tally one(Vote vote) {
+        return all(1, SHOP, vote);
+    }
+
+    private static Tally all(int count, Build build, Vote vote) {
+        Tally all = Tally.NOBODY;
+        for (int i = 0; i < count; i++) {
+            all = all.and(Tally.of(build, voice(String.valueOf((char) ('a' + i)), build, vote)).using(build, Use.AT_WORK));
+        }
+        return all;
+    }
+
+    private static Voice voice(String instance, Build build, Vote vote) {
+        return new Voice(instance, build.application(), vote, vote == Vote.OBJECTED ? "fails requests" : "test");
+    }
+}

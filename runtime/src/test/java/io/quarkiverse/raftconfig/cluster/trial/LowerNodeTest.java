@@ -1,0 +1,33 @@
+package io.quarkiverse.raftconfig.cluster.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
+import io.quarkiverse.raftconfig.cluster.follow.Tally;
+
+/** How a node below counts in a trial. */
+class LowerNodeTest {
+    private static final long TRIAL = 1;
+
+    @ParameterizedTest
+    @EnumSource(names = { "ONE", "SOME", "ALL" })
+    void theLossOfANodeThatIsLeftOutDoesNotCount(Step step) {
+        // given a node whose application is left out
+        LowerNode node = new LowerNode(0);
+        node.answered(0, new Frame.Tried(TRIAL, Step.CALL, Tally.NOBODY));
+
+        // when it disappears before it has answered a step
+        Frame.Try next = new Frame.Try(TRIAL, step, 1, List.of("billing"), List.of(), null, null);
+        node.next(1, next, next, null);
+        node.lost();
+
+        // then the trial has lost no instance
+        assertThat(node.tally(2, step).lost()).isZero();
+    }
+}

@@ -1,0 +1,163 @@
+package io.quarkiverse.raftconfig.cluster.wire;
+
+import static io.quarkiverse.raftconfig.cluster.wire.PeerTransportTest.awaitConnected;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.log.Logged;
+
+/** A TLS handshake costs milliseconds of CPU before a client has shown anything. */
+class TlsFloodTest {
+    private static final int PER_SECOND = 1000;
+    private static final long FLOOD_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    private final List<TransportNode> nodes = new ArrayList<>();
+
+    @AfterEach
+    void closeAll() {
+        nodes.forEach(TransportNode::close);
+    }
+
+    @Test
+    void strangersDelayNoPeer() throws Exception {
+        // given two connected nodes that answer each other
+        TransportNode a = node("a");
+        TransportNode b = node("b");
+        b.connectTo(a);
+        awaitConnected(a, b);
+        b.answers = (from, request) -> CompletableFuture.completedFuture(new PeerResponse.Done());
+
+        // when strangers begin a thousand TLS connections a second with one of them, from another host
+        try (Logged logged = Logged.forOperators()) {
+            Flood flood = new Flood(a.port());
+            flood.start();
+            List<Long> answerNanos = new ArrayList<>();
+            long slowestReturnNanos = 0;
+            while (flood.isAlive()) {
+                for (int i = 0; i < 50; i++) {
+                    long start = System.nanoTime();
+                    a.request(b, new PeerRequest.ReadIndex(5000), 5000).get(10, TimeUnit.SECONDS);
+                    answerNanos.add(System.nanoTime() - start);
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+                }
+                // and a peer has to connect anew
+                long start = System.nanoTime();
+                b.call(() -> {
+                    PeerConnection connection = b.transport.peers.connection(a.replica.node());
+                    if (connection != null) {
+                        connection.close("to see whether it comes back");
+                    }
+                    return null;
+                });
+                awaitConnected(a, b);
+                slowestReturnNanos = Math.max(slowestReturnNanos, System.nanoTime() - start);
+            }
+
+            // then the peers are not affected; what else runs on the machine may delay a few answers
+            Collections.sort(answerNanos);
+            long mostNanos = answerNanos.get(answerNanos.size() * 9 / 10);
+            System.out.printf("%d strangers, of which %d got a handshake: 90 %% of %d answers took up to %d ms, the slowest "
+                    + "return of a peer %d ms%n", flood.opened.get(), flood.answered.get(), answerNanos.size(),
+                    TimeUnit.NANOSECONDS.toMillis(mostNanos), TimeUnit.NANOSECONDS.toMillis(slowestReturnNanos));
+            assertThat(flood.opened.get()).isGreaterThan(PER_SECOND);
+            assertThat(mostNanos).as("less than an election timeout").isLessThan(TimeUnit.SECONDS.toNanos(1));
+            assertThat(slowestReturnNanos).isLessThan(TimeUnit.SECONDS.toNanos(5));
+
+            // and few strangers got a handshake, or a line in the log
+            assertThat(flood.answered.get()).isLessThan(300);
+            assertThat(logged.messages()).hasSizeLessThan(5);
+        }
+    }
+
+    private TransportNode node(String id) {
+        TransportNode node = new TransportNode(id, 1, null, TransportNode.settings(), TransportNode.tls(id)).open();
+        nodes.add(node);
+        return node;
+    }
+
+    /** Each sends the first message of a handshake, and nothing more. */
+    private static final class Flood extends Thread {
+        private static final int OPEN_MAX = 1000;
+
+        private final InetSocketAddress target;
+        private final byte[] clientHello;
+        private final Queue<SocketChannel> open = new ArrayDeque<>();
+        final AtomicInteger opened = new AtomicInteger();
+        final AtomicInteger answered = new AtomicInteger();
+
+        Flood(int port) throws Exception {
+            this.target = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+            SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+            engine.setUseClientMode(true);
+            ByteBuffer first = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+            engine.wrap(ByteBuffer.allocate(0), first);
+            this.clientHello = new byte[first.flip().remaining()];
+            first.get(clientHello);
+            setDaemon(true);
+        }
+
+        @Override
+        public void run() {
+            long start = System.nanoTime();
+            for (long now = start; now - start < FLOOD_NANOS || opened.get() <= PER_SECOND; now = System.nanoTime()) {
+                if (opened.get() < (now - start) * PER_SECOND / 1_000_000_000L) {
+                    open();
+                } else {
+                    LockSupport.parkNanos(200_000);
+                }
+            }
+            open.forEach(this::end);
+        }
+
+        private void open() {
+            opened.incrementAndGet();
+            try {
+                SocketChannel stranger = SocketChannel.open();
+                open.add(stranger);
+                stranger.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+                stranger.bind(new InetSocketAddress("127.0.0.2", 0));
+                stranger.connect(target);
+                stranger.configureBlocking(false);
+                stranger.write(ByteBuffer.wrap(clientHello));
+            } catch (IOException e) {
+                // Cut off while it was still talking.
+            }
+            if (open.size() > OPEN_MAX) {
+                end(open.remove());
+            }
+        }
+
+        private void end(SocketChannel stranger) {
+            try (stranger) {
+                if (stranger.read(ByteBuffer.allocate(100)) > 0) {
+                    answered.incrementAndGet();
+                }
+            } catch (IOException e) {
+                // Reset.
+            }
+        }
+    }
+}

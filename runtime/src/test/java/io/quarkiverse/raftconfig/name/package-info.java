@@ -1,4 +1,0 @@
-@NullMarked
-package io.quarkiverse.raftconfig.name;
-
-import org.jspecify.annotations.NullMarked;

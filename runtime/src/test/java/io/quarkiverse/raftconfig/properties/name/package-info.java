@@ -1,0 +1,4 @@
+@NullMarked
+package io.quarkiverse.raftconfig.properties.name;
+
+import org.jspecify.annotations.NullMarked;

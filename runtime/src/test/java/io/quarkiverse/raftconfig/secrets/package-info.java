@@ -1,4 +1,0 @@
-@NullMarked
-package io.quarkiverse.raftconfig.secrets;
-
-import org.jspecify.annotations.NullMarked;

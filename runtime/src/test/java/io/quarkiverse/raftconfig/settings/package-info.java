@@ -1,4 +1,0 @@
-@NullMarked
-package io.quarkiverse.raftconfig.settings;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,92 @@
+package io.quarkiverse.raftconfig.writes.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowersWrites;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.PlannedTime;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
+import io.quarkiverse.raftconfig.writes.WriteLimits;
+
+/** What followers may write. */
+class CheckedFollowersWritesTest {
+    private static final String LEVEL = "quarkus.log.level";
+    private final InMemoryNode member = new InMemoryNode();
+    private final AnyThread thread = AnyThread.alone();
+    /** Its application needs {@code shop.name} to start. */
+    private final ConfigClient client = new ConfigClient(member,
+            TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS, TestRules.requiring("shop.name")), thread, 0);
+    private final ConfigStore store = new BlockingConfigStore(client, thread);
+    private final CheckedFollowersWrites writes = new CheckedFollowersWrites(List.of(""), client::writer, member::state);
+
+    @Test
+    void noPrefixIncludesLogLevels() {
+        // given a log level in the store
+        store.put("shop.x", "1");
+        store.put(LEVEL, "INFO");
+
+        // then a follower that may write everything can't change it in any way
+        for (StampedCommand write : List.of(put(LEVEL), new Rollback("", null, "key", 1, ""))) {
+            assertThatThrownBy(() -> accepted(write)).hasMessageContaining(LEVEL);
+        }
+        assertThat(accepted(put("shop.x"))).isInstanceOf(Transaction.class);
+    }
+
+    @Test
+    void aFollowerCanNotRemoveWhatTheMembersNeedToStart() {
+        // given a value that only the application of the members requires
+        store.put("shop.name", "Cups");
+        store.put("shop.x", "1");
+
+        // then a follower can't remove it, now or later, and does not learn which class needs it
+        Transaction removal = new Transaction("", null, "key", List.of(new Change("shop.name", null, Expectation.none())));
+        Transaction later = Plans.planned(removal, PlannedTime.after(Duration.ofHours(1)), null, member.state(), false);
+        for (Transaction write : List.of(removal, later)) {
+            assertThatThrownBy(() -> accepted(write)).cause().isInstanceOf(RequestFailedException.class)
+                    .hasMessage("shop.name would keep the application of the members from starting after this write");
+        }
+
+        // and a copy that it sends after a lost connection is not made either
+        assertThatThrownBy(() -> writes.accepted("f", CommandCodec.encode(removal), FollowersWrites.Purpose.COPY, 5_000)
+                .toCompletableFuture().join()).cause().isInstanceOfSatisfying(RequestFailedException.class,
+                        it -> assertThat(it.kind()).isEqualTo(RequestFailure.OUTCOME_UNKNOWN));
+
+        // and other writes need no read
+        int reads = member.linearizableReads;
+        assertThat(accepted(removal.with(List.of(new Change("shop.x", null, Expectation.none())), List.of()))).isNotNull();
+        assertThat(member.linearizableReads).isEqualTo(reads);
+    }
+
+    @Test
+    void aWriteMayHaveAValueForNowAndOneForLater() {
+        Transaction now = put("shop.x");
+        Transaction later = Plans.planned(now, PlannedTime.after(Duration.ofHours(1)), null, member.state(), false);
+        assertThat(accepted(now.with(List.of(now.changes().get(0), later.changes().get(0)), List.of()))).isNotNull();
+    }
+
+    private Command accepted(StampedCommand write) {
+        return writes.accepted("f", CommandCodec.encode(write), FollowersWrites.Purpose.WRITE, 5_000).toCompletableFuture()
+                .join().command();
+    }
+
+    private static Transaction put(String name) {
+        return new Transaction("", null, "key of " + name, List.of(new Change(name, "INFO", Expectation.none())));
+    }
+}

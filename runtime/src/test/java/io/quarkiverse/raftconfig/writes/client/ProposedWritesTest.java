@@ -1,0 +1,107 @@
+package io.quarkiverse.raftconfig.writes.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PlannedTime;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.StoreLimits;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.writes.ConflictException;
+import io.quarkiverse.raftconfig.writes.Schedule;
+import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WriteLimits;
+
+/** Writes that wait for a second person, on one node. */
+class ProposedWritesTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final WriteLimits LIMITS = new WriteLimits(200, 100, new StoreLimits(100, 100_000), 20, 2_000, 3_000,
+            600_000);
+
+    private final InMemoryNode replica = new InMemoryNode();
+    private final AnyThread thread = AnyThread.alone();
+    private final ConfigClient client = new ConfigClient(replica,
+            TestRules.of(LIMITS, new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of("x"))), thread, 10);
+    private final ConfigStore store = new BlockingConfigStore(client, thread);
+
+    @Test
+    void isRejectedUntilAllMembersKnowProposals() {
+        // given a member with an earlier version
+        replica.featureLevel = FeatureLevel.FORMER_CLUSTERS;
+        replica.failureOfLevel = RequestFailure.CONFLICT;
+
+        // then nothing is proposed, and the error has the reason and the way out
+        assertThatThrownBy(() -> propose("x", "1")).isInstanceOf(ConflictException.class)
+                .hasMessageContaining("feature level of the cluster can't be raised to 5")
+                .hasMessageContaining("approval=none");
+        assertThat(store.list("")).isEmpty();
+
+        // when it is updated, then the proposal is made
+        replica.failureOfLevel = null;
+        assertThat(propose("x", "1").changes()).containsExactly(new Change("x", "1", Expectation.none()));
+    }
+
+    @Test
+    void twoPeopleCanNotApproveBoth() {
+        store.put("x", "1");
+        Proposal first = propose("x", "2");
+        Proposal other = propose(write("ben", "x", "3"));
+
+        assertThat(approve(first, null, null).results()).extracting(Outcome.Result::name).containsExactly("x");
+        assertThatThrownBy(() -> approve(first, null, null)).isInstanceOf(RevisionMismatch.class);
+        assertThatThrownBy(() -> approve(other, null, null)).isInstanceOf(RevisionMismatch.class);
+        assertThat(store.get("x")).get().satisfies(it -> assertThat(it.value()).isEqualTo("2"));
+    }
+
+    @Test
+    void anApprovedChangeCanBeginLaterAndEnd() {
+        Instant noon = Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
+        store.put("x", "1");
+        approve(propose("x", "2"), PlannedTime.at(noon), PlannedTime.after(Duration.ofMinutes(1)));
+        assertThat(store.planned("")).singleElement().satisfies(it -> {
+            assertThat(it.value()).isEqualTo("2");
+            assertThat(it.until()).isEqualTo(noon.plusSeconds(60));
+            assertThat(it.kind()).isEqualTo(PlannedChange.Kind.BEGIN);
+        });
+        assertThat(store.list("")).hasSize(1);
+    }
+
+    private static Transaction write(String by, String name, String value) {
+        return new Transaction(by, null, null, List.of(new Change(name, value, Expectation.none())));
+    }
+
+    private Proposal propose(String name, String value) {
+        return propose(write("ann", name, value));
+    }
+
+    private Proposal propose(Transaction write) {
+        return Objects.requireNonNull(
+                client.write(Write.of(Write.Origin.HTTP, Write.Kind.CHANGE, write, TIMEOUT)).await().indefinitely().proposal());
+    }
+
+    private Outcome.Applied approve(Proposal proposal, @Nullable PlannedTime at, @Nullable PlannedTime until) {
+        return client
+                .write(Write.of(Write.Origin.HTTP, Write.Kind.APPROVAL, new Transaction("ben", null, null, List.of()), TIMEOUT)
+                        .about(new Target.OpenProposal(proposal.revision())).scheduled(new Schedule(at, until, null, null)))
+                .await().indefinitely().applied();
+    }
+}

@@ -1,0 +1,52 @@
+package io.quarkiverse.raftconfig.writes.client;
+
+import java.util.List;
+import java.util.Map;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.Keyring;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.WriteLimits;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
+
+/** Rules for writes that are not encrypted. */
+final class TestRules {
+    static final ApplicationChecks ANY_VALUE = (name, value) -> List.of();
+
+    private TestRules() {
+    }
+
+    /** Of an application that does not start without the property {@code required}. */
+    static ApplicationChecks requiring(String required) {
+        return new ApplicationChecks() {
+            @Override
+            public List<String> problems(String name, String value) {
+                return List.of();
+            }
+
+            @Override
+            public boolean mayPreventNextStart(Change change) {
+                return change.name().equals(required);
+            }
+
+            @Override
+            public List<Violation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
+                return before.find(required) != null && before.after(changes).find(required) == null
+                        ? List.of(new Violation(required, "is required by Shop"))
+                        : List.of();
+            }
+        };
+    }
+
+    static WriteValidator of(WriteLimits limits, NameRules names) {
+        return of(limits, names, ANY_VALUE);
+    }
+
+    static WriteValidator of(WriteLimits limits, NameRules names, ApplicationChecks values) {
+        return new WriteValidator(limits, values, new Encryption("", new Keyring(null, List.of()), names, Map::of));
+    }
+}

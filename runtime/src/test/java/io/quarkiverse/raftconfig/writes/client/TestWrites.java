@@ -1,0 +1,57 @@
+package io.quarkiverse.raftconfig.writes.client;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.quarkiverse.raftconfig.properties.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.Written;
+import io.smallrye.mutiny.Uni;
+
+/** Writes of the Java API, made of commands. */
+public final class TestWrites {
+    private TestWrites() {
+    }
+
+    public static Uni<Outcome.Applied> write(ConfigClient client, Transaction transaction, Duration timeout) {
+        return client.write(change(transaction, timeout)).map(Written::applied);
+    }
+
+    public static Uni<Outcome.Applied> preview(ConfigClient client, Transaction transaction, Duration timeout) {
+        return client.write(change(transaction, timeout).with(Write.Option.DRY_RUN)).map(Written::applied);
+    }
+
+    public static Uni<Outcome.RolledBack> rollBack(ConfigClient client, Rollback rollback, Duration timeout) {
+        return client.write(of(rollback, timeout)).map(Written::rollback);
+    }
+
+    public static Uni<Outcome.RolledBack> preview(ConfigClient client, Rollback rollback, Duration timeout) {
+        return client.write(of(rollback, timeout).with(Write.Option.DRY_RUN)).map(Written::rollback);
+    }
+
+    public static Write change(Transaction transaction, Duration timeout) {
+        return Write.of(Write.Origin.JAVA, Write.Kind.CHANGE, transaction, timeout);
+    }
+
+    private static Write of(Rollback rollback, Duration timeout) {
+        return Write.of(Write.Origin.JAVA, Write.Kind.ROLLBACK,
+                new Transaction(rollback.by(), rollback.comment(), rollback.idempotencyKey(), List.of())
+                        .expecting(rollback.expectedRevision()),
+                timeout).about(new Target.EarlierRevision(rollback.toRevision(), rollback.prefix()));
+    }
+
+    /** Restores backups through one client. */
+    public record Restoring(ConfigClient client) {
+        /** @return the restored revision */
+        public Uni<Long> restore(Backup backup, boolean isDryRun, Duration timeout) {
+            return client
+                    .write(Write.of(Write.Origin.HTTP, Write.Kind.RESTORE, new Transaction("", null, null, List.of()), timeout)
+                            .about(new Target.WholeBackup(backup)).with(Write.Option.DRY_RUN, isDryRun))
+                    .map(written -> ((Outcome.Restored) written.outcome()).revision());
+        }
+    }
+}

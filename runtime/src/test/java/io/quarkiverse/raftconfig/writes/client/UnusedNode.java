@@ -1,0 +1,127 @@
+package io.quarkiverse.raftconfig.writes.client;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.trial.Application;
+import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.cluster.node.trial.Followers;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Position;
+
+/** What the client does not ask a node for. */
+abstract class UnusedNode implements Node, Cluster {
+    @Override
+    public CompletionStage<Void> firstState() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Void> caughtUp() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Outcome> propose(Command command, long timeoutMillis) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void runs(Application application) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public long ageMillis() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Followers followers() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Reply.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public int writesInProgress() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public int readsInProgress() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Void> stop(long timeoutMillis) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Bytes> askApplication(NodeId node, PeerRequest.ToApplication question) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void answerPeers(Function<PeerRequest.ToApplication, CompletionStage<Bytes>> application) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<NodeStatus> confirmedStatus(long timeoutMillis) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<SortedMap<NodeId, List<RejectedValues>>> awaitOnMembers(long revision, long timeoutMillis) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Void> delayStop(long timeoutMillis) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Position> takeSnapshot(long timeoutMillis) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public ConductedTrial conduct(ConductedTrial.Values values) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public ConductedTrial.@Nullable Failure failedTrial(long proposal) {
+        return null;
+    }
+
+    @Override
+    public boolean wasTried(Revision revision) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Cluster cluster() {
+        return this;
+    }
+}

@@ -1,0 +1,5 @@
+/** The rules and steps of a write. */
+@NullMarked
+package io.quarkiverse.raftconfig.writes;
+
+import org.jspecify.annotations.NullMarked;
