@@ -15,6 +15,10 @@ import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
 import org.jboss.jandex.Type;
 
+import io.quarkiverse.raftconfig.deployment.beans.BeanClasses;
+import io.quarkiverse.raftconfig.deployment.beans.ConfigCalls;
+import io.quarkiverse.raftconfig.deployment.beans.JandexTypes;
+import io.quarkiverse.raftconfig.deployment.schema.RestClientDeclarations;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.InjectionPointInfo;

@@ -5,6 +5,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.deployment.beans.LiveValueProcessor;
+import io.quarkiverse.raftconfig.deployment.schema.SchemaBuildItem;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;

@@ -10,6 +10,8 @@ import org.jboss.jandex.DotName;
 
 import io.quarkiverse.raftconfig.OnPrefix;
 import io.quarkiverse.raftconfig.OnProperty;
+import io.quarkiverse.raftconfig.deployment.beans.LiveValueProcessor;
+import io.quarkiverse.raftconfig.deployment.schema.SchemaBuildItem;
 import io.quarkiverse.raftconfig.health.RaftConfigLivenessCheck;
 import io.quarkiverse.raftconfig.health.RaftConfigReadinessCheck;
 import io.quarkiverse.raftconfig.health.RaftConfigStartupCheck;

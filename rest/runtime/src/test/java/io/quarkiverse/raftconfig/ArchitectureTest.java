@@ -74,7 +74,8 @@ class ArchitectureTest {
         arrows.put(".properties.state", List.of(ROOT, ours("properties.name"), "org.pcollections.."));
         arrows.put(".properties.name", List.of());
         arrows.put(".cluster.usage", List.of());
-        arrows.put(".cluster.follow", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"), ours("properties.state"), ours("cluster.usage")));
+        arrows.put(".cluster.follow", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"),
+                ours("properties.state"), ours("cluster.usage")));
         arrows.put(".cluster.trial", List.of(ours("raft"), ours("cluster.follow")));
         arrows.put(".cluster.ports", List.of(ours("raft"), ours("properties.state"), ROOT));
         List<String> node = List.of(ours("raft"), ours("cluster.ports"), ours("properties.state"), ROOT, "org.jboss.logging..");
@@ -83,41 +84,52 @@ class ArchitectureTest {
         arrows.put(".cluster.node.membership", and(node, "cluster.node.host"));
         arrows.put(".cluster.node.request", and(node, "cluster.node.host", "cluster.node.membership"));
         arrows.put(".cluster.node.trial", and(node, "properties.name", "cluster.follow", "cluster.trial", "cluster.usage"));
-        arrows.put(".cluster.node.feed", and(node, "cluster.node", "cluster.node.host", "cluster.node.trial", "cluster.follow", "raft.codec"));
+        arrows.put(".cluster.node.feed",
+                and(node, "cluster.node", "cluster.node.host", "cluster.node.trial", "cluster.follow", "raft.codec"));
         arrows.put(".cluster.node",
-                and(node, "cluster.node.host", "cluster.node.snapshot", "cluster.node.membership", "cluster.node.request", "cluster.node.trial", "cluster.follow", "cluster.trial"));
+                and(node, "cluster.node.host", "cluster.node.snapshot", "cluster.node.membership", "cluster.node.request",
+                        "cluster.node.trial", "cluster.follow", "cluster.trial"));
         arrows.put(".cluster.disk", List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), "org.mapdb..", "kotlin..",
                 "org.jboss.logging.."));
         arrows.put(".generation", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression..",
                 "io.quarkus.arc", "io.quarkus.arc.runtime"));
-        arrows.put(".cluster.wire.tls", List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), "io.vertx.core..", "io.netty..",
-                "javax.net.ssl..", "javax.security.auth..", "javax.crypto..", "io.quarkus.tls.runtime.config",
-                "org.jboss.logging.."));
+        arrows.put(".cluster.wire.tls",
+                List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), "io.vertx.core..", "io.netty..",
+                        "javax.net.ssl..", "javax.security.auth..", "javax.crypto..", "io.quarkus.tls.runtime.config",
+                        "org.jboss.logging.."));
         arrows.put(".cluster.wire",
-                List.of(ours("cluster.wire.tls"), ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("generation"), "io.vertx..",
+                List.of(ours("cluster.wire.tls"), ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("generation"),
+                        "io.vertx..",
                         "io.netty..",
                         "javax.net.ssl..", "javax.crypto..", "org.jboss.logging.."));
         arrows.put(".properties.secrets",
-                List.of(ROOT, ours("properties.name"), ours("raft.codec"), ours("properties.state"), "javax.crypto..", "org.jboss.logging.."));
+                List.of(ROOT, ours("properties.name"), ours("raft.codec"), ours("properties.state"), "javax.crypto..",
+                        "org.jboss.logging.."));
         arrows.put(".cluster.node.call", and(node, "cluster.node", "cluster.node.trial", "cluster.follow"));
         arrows.put(".writes",
-                with(and(node, "properties.name", "cluster.node", "cluster.node.call", "cluster.node.feed", "cluster.node.trial", "properties.secrets", "cluster.follow", "cluster.trial", "cluster.usage"),
+                with(and(node, "properties.name", "cluster.node", "cluster.node.call", "cluster.node.feed",
+                        "cluster.node.trial", "properties.secrets", "cluster.follow", "cluster.trial", "cluster.usage"),
                         MUTINY));
-        arrows.put(".writes.client", with(and(node, "cluster.node", "cluster.node.call", "properties.secrets", "writes"), MUTINY));
+        arrows.put(".writes.client",
+                with(and(node, "cluster.node", "cluster.node.call", "properties.secrets", "writes"), MUTINY));
         arrows.put(".runtime.source",
-                List.of(ROOT, ours("properties.name"), ours("properties.state"), ours("cluster.ports"), ours("writes.client"), ours("generation"), SMALLRYE_CONFIG,
+                List.of(ROOT, ours("properties.name"), ours("properties.state"), ours("cluster.ports"), ours("writes.client"),
+                        ours("generation"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, "jakarta.annotation.."));
         arrows.put(".runtime.schema",
-                List.of(ROOT, ours("properties.name"), ours("runtime.source"), ours("properties.state"), ours("cluster.usage"), ours("generation"), SMALLRYE_CONFIG,
+                List.of(ROOT, ours("properties.name"), ours("runtime.source"), ours("properties.state"), ours("cluster.usage"),
+                        ours("generation"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, VALIDATION,
                         "io.smallrye.common.net..", "org.pcollections..", "io.smallrye.common.expression..",
                         "io.quarkus.arc.impl..", "io.quarkus.runtime"));
         arrows.put(".runtime.live",
-                List.of(ROOT, ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("properties.state"), ours("cluster.trial"), SMALLRYE_CONFIG,
+                List.of(ROOT, ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("properties.state"),
+                        ours("cluster.trial"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG,
                         MUTINY, "io.quarkus.arc..", "jakarta.."));
         arrows.put(".runtime.platform",
-                List.of(ROOT, ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("runtime.live"), MUTINY, "io.quarkus.cache..",
+                List.of(ROOT, ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("runtime.live"),
+                        MUTINY, "io.quarkus.cache..",
                         SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                         "org.eclipse.microprofile.rest.client..", "org.eclipse.microprofile.faulttolerance..", "io.quarkus.arc",
                         ours("generation"), "jakarta..", "io.quarkus.scheduler..",
@@ -127,9 +139,11 @@ class ArchitectureTest {
         arrows.put(".runtime.settings",
                 and(List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, "io.quarkus.runtime..",
                         "io.quarkus.tls.runtime.config"),
-                        "raft", "raft.codec", "properties.name", "properties.state", "cluster.ports", "properties.secrets", "writes", "runtime.source", "cluster.wire", "cluster.wire.tls"));
+                        "raft", "raft.codec", "properties.name", "properties.state", "cluster.ports", "properties.secrets",
+                        "writes", "runtime.source", "cluster.wire", "cluster.wire.tls"));
         arrows.put(".rest.generation", List.of("io.vertx.core..", "io.vertx.ext.web..", "io.netty.channel.."));
-        List<String> http = List.of(ROOT, ours("properties.name"), ours("writes.client"), ours("writes"), ours("raft"), ours("properties.state"), MUTINY,
+        List<String> http = List.of(ROOT, ours("properties.name"), ours("writes.client"), ours("writes"), ours("raft"),
+                ours("properties.state"), MUTINY,
                 "jakarta.ws.rs..",
                 "io.vertx.core..",
                 "io.vertx.ext.web..", "com.fasterxml.jackson..");
@@ -142,27 +156,37 @@ class ArchitectureTest {
         arrows.put(".rest.stream", and(http, "rest.http", "rest.access", "rest.generation"));
         arrows.put(".rest.spring", and(http, "rest.http", "rest.access", "runtime.source"));
         arrows.put(".rest.cluster",
-                and(http, "rest.http", "rest.access", "cluster.node", "cluster.node.trial", "cluster.ports", "cluster.follow", "runtime.source", "runtime.schema", "properties.secrets"));
+                and(http, "rest.http", "rest.access", "cluster.node", "cluster.node.trial", "cluster.ports", "cluster.follow",
+                        "runtime.source", "runtime.schema", "properties.secrets"));
+        List<String> properties = and(http, "rest.http", "rest.access", "cluster.node", "cluster.node.trial", "cluster.ports",
+                "cluster.follow", "cluster.trial", "cluster.usage", "runtime.source", "runtime.schema", "properties.secrets");
+        arrows.put(".rest.properties", properties);
+        arrows.put(".rest.imports", and(properties, "rest.properties", "rest.files"));
+        arrows.put(".rest.applications", with(and(properties, "rest.properties", "rest.cluster"), MICROPROFILE_CONFIG));
         arrows.put(".rest",
-                with(and(http, "rest.http", "rest.access", "rest.files", "rest.stream", "rest.spring", "rest.cluster",
-                        "rest.generation", "cluster.node", "cluster.node.trial", "cluster.ports", "cluster.follow", "cluster.trial", "runtime.source", "runtime.schema", "cluster.usage",
-                        "properties.secrets"),
+                with(and(properties, "rest.properties", "rest.imports", "rest.applications", "rest.files", "rest.stream",
+                        "rest.spring", "rest.cluster", "rest.generation"),
                         MICROPROFILE_CONFIG, "jakarta.inject..", "jakarta.annotation.."));
         arrows.put(".health",
-                List.of(ours("cluster.node"), ours("cluster.ports"), ours("raft"), ours("cluster.trial"), ours("runtime.settings"),
+                List.of(ours("cluster.node"), ours("cluster.ports"), ours("raft"), ours("cluster.trial"),
+                        ours("runtime.settings"),
                         "org.eclipse.microprofile.health..", "io.vertx.core..", "io.vertx.ext.web",
                         "io.quarkus.vertx.http.runtime.filters",
                         "io.smallrye.health..", MUTINY, "jakarta.json..", "io.quarkus.arc..", "jakarta.inject..",
                         "jakarta.enterprise.."));
-        arrows.put(".tool", List.of(ours("raft"), ours("raft.codec"), ours("properties.state"), ours("cluster.disk"), ours("cluster.ports"), ours("cluster.wire.tls"),
-                ROOT));
+        arrows.put(".tool",
+                List.of(ours("raft"), ours("raft.codec"), ours("properties.state"), ours("cluster.disk"), ours("cluster.ports"),
+                        ours("cluster.wire.tls"),
+                        ROOT));
         arrows.put(".log", List.of("org.jboss.logging.."));
         // The wiring knows the parts and Quarkus, but no bytes, no library of a part, and not the insides of a node.
         arrows.put(".runtime",
                 and(List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, MUTINY, "io.quarkus..", "jakarta..", "io.vertx.core",
                         "io.micrometer..", "io.opentelemetry..", "org.jboss.logging.."),
-                        "runtime.settings", "properties.name", "raft", "properties.state", "cluster.follow", "cluster.trial", "cluster.ports", "cluster.node", "cluster.node.feed", "cluster.node.trial",
-                        "cluster.disk", "cluster.wire", "cluster.wire.tls", "properties.secrets", "writes.client", "writes", "cluster.node.call", "runtime.source", "runtime.schema", "runtime.live",
+                        "runtime.settings", "properties.name", "raft", "properties.state", "cluster.follow", "cluster.trial",
+                        "cluster.ports", "cluster.node", "cluster.node.feed", "cluster.node.trial",
+                        "cluster.disk", "cluster.wire", "cluster.wire.tls", "properties.secrets", "writes.client", "writes",
+                        "cluster.node.call", "runtime.source", "runtime.schema", "runtime.live",
                         "cluster.usage", "health", "tool"));
         return arrows;
     }
@@ -187,8 +211,10 @@ class ArchitectureTest {
     @Test
     void nobodyInterruptsAnother() {
         // given those that wait for a stage on the caller's thread, or for a fold, and set its flag again
-        Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.RunningNode", ROOT + ".runtime.NodeStart", ROOT + ".cluster.wire.VertxLoop",
-                ROOT + ".writes.client.BlockingConfigStore", ROOT + ".writes.client.BlockingWatch", ROOT + ".cluster.disk.JournaledVolume",
+        Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.RunningNode", ROOT + ".runtime.NodeStart",
+                ROOT + ".cluster.wire.VertxLoop",
+                ROOT + ".writes.client.BlockingConfigStore", ROOT + ".writes.client.BlockingWatch",
+                ROOT + ".cluster.disk.JournaledVolume",
                 ROOT + ".runtime.live.ConfigContext",
                 // It interrupts a thread of its own, which runs a constructor of the application.
                 ROOT + ".runtime.live.Round");
@@ -252,7 +278,8 @@ class ArchitectureTest {
     /** All nodes must compute the same state, whatever their settings are. */
     @Test
     void theStateKnowsNoRulesForNames() {
-        noClasses().that().resideInAPackage(ours("properties.state")).should().dependOnClassesThat().areAssignableTo(NameRules.class)
+        noClasses().that().resideInAPackage(ours("properties.state")).should().dependOnClassesThat()
+                .areAssignableTo(NameRules.class)
                 .check(MAIN);
     }
 
@@ -260,7 +287,9 @@ class ArchitectureTest {
     @Test
     void nothingThatFacesClientsOrTheApplicationReadsTheStoredState() {
         Set<String> withoutNames = Set.of("visible", "revision", "repairs", "sizeBytes");
-        noClasses().that().resideInAnyPackage(ours("rest.."), ours("writes.client"), ours("runtime.source"), ours("runtime.schema"), ours("health"))
+        noClasses().that()
+                .resideInAnyPackage(ours("rest.."), ours("writes.client"), ours("runtime.source"), ours("runtime.schema"),
+                        ours("health"))
                 .should().accessTargetWhere(DescribedPredicate.describe("internal names",
                         (JavaAccess<?> access) -> access.getTargetOwner().isEquivalentTo(InternalNames.class)
                                 || (access.getTargetOwner().isEquivalentTo(PublishedState.class)

@@ -1,6 +1,14 @@
 /**
- * Connects a node to a Quarkus application: creates and starts the node before any bean exists, provides it to beans,
- * REST and health checks, and stops it with the application. Start reading at {@link RaftConfigSourceFactory}.
+ * Group 5 of 5: all that knows Quarkus and the application. Start reading at {@link RaftConfigSourceFactory}, which starts the
+ * node before any bean exists.
+ * <ul>
+ * <li>{@code settings} reads the settings of this extension;
+ * <li>{@code source} is the config source;
+ * <li>{@code schema} has what the application declares, and checks values against it;
+ * <li>{@code live} creates beans anew after a change;
+ * <li>{@code platform} gives new values to other extensions, and is the only package that knows their insides.
+ * </ul>
+ * This package itself connects the parts, and no other package uses it.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.runtime;

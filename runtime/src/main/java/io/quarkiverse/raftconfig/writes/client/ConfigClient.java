@@ -65,7 +65,8 @@ public final class ConfigClient {
     }
 
     /** @param watchesMax the most watches that may be open at once */
-    public ConfigClient(Node node, WriteValidator validator, CallingThread thread, int watchesMax, LiveApplication application) {
+    public ConfigClient(Node node, WriteValidator validator, CallingThread thread, int watchesMax,
+            LiveApplication application) {
         this.application = application;
         this.calls = new NodeCalls(node, thread);
         this.validator = validator;
@@ -113,7 +114,8 @@ public final class ConfigClient {
      */
     public Uni<Optional<List<RejectedValues>>> awaitApplication(long revision, Duration timeout) {
         return uni(
-                () -> calls.node().awaitRevision(revision, timeout.toMillis()).thenCompose(state -> application.catchUpWith(revision))
+                () -> calls.node().awaitRevision(revision, timeout.toMillis())
+                        .thenCompose(state -> application.catchUpWith(revision))
                         .thenApply(Optional::of).exceptionally(failure -> Optional.empty()).toCompletableFuture()
                         .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS));
     }

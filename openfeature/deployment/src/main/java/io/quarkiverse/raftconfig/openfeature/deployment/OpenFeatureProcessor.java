@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.openfeature.deployment;
 
-import io.quarkiverse.raftconfig.deployment.DeclaredPrefixBuildItem;
+import io.quarkiverse.raftconfig.deployment.schema.DeclaredPrefixBuildItem;
 import io.quarkiverse.raftconfig.openfeature.Flag;
 import io.quarkiverse.raftconfig.openfeature.FlagConverter;
 import io.quarkiverse.raftconfig.openfeature.FlagProvider;

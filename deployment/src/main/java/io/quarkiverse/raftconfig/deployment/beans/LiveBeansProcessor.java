@@ -1,0 +1,167 @@
+package io.quarkiverse.raftconfig.deployment.beans;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+import jakarta.enterprise.context.ApplicationScoped;
+
+import org.jboss.jandex.AnnotationTransformation;
+import org.jboss.jandex.AnnotationTransformation.TransformationContext;
+import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.DotName;
+import org.jboss.jandex.IndexView;
+import org.jboss.logging.Logger;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
+import io.quarkiverse.raftconfig.runtime.live.StayingBeans;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
+import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
+import io.quarkus.arc.processor.BeanInfo;
+import io.quarkus.arc.processor.BuiltinScope;
+import io.quarkus.arc.processor.DotNames;
+import io.quarkus.deployment.annotations.BuildProducer;
+import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.annotations.BuildSteps;
+import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
+import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
+import io.quarkus.deployment.builditem.nativeimage.NativeImageResourceBuildItem;
+
+/** Makes unchanged beans {@link ConfigScoped}, if the setting {@code live} has them. */
+@BuildSteps(onlyIf = RaftConfigEnabled.class)
+public final class LiveBeansProcessor {
+    private static final Logger LOG = Logger.getLogger(LiveBeansProcessor.class);
+
+    private static BeanClasses classes(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index) {
+        return new BeanClasses(index.getIndex(), index.getComputingIndex(), config.liveExclude().orElse(List.of()));
+    }
+
+    @BuildStep
+    void beans(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index,
+            BuildProducer<AnnotationsTransformerBuildItem> transformers) {
+        if (config.follows(Live.BEANS)) {
+            BeanClasses classes = classes(config, index);
+            classes.requireExcludedClasses();
+            transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()
+                    .priority(ConfigScopeProcessor.LAST).when(it -> {
+                        ClassInfo type = it.declaration().asClass();
+                        return classes.isOfApplication(type) && classes.hasOneInstance(type, it.annotations())
+                                && (classes.hasPlainProperty(type)
+                                        || (config.follows(Live.MAPPINGS) && classes.injectsMapping(type)))
+                                && classes.whyItKeepsItsScope(type, it.hasAnnotation(ApplicationScoped.class)) == null;
+                    }).transform(LiveBeansProcessor::changeScope)));
+        }
+    }
+
+    public static void changeScope(TransformationContext type) {
+        type.remove(it -> it.name().equals(DotNames.APPLICATION_SCOPED) || it.name().equals(DotNames.SINGLETON));
+        type.add(ConfigScoped.class);
+    }
+
+    /** The scope is given before ArC has resolved anything. Only now is it known what each bean owns. */
+    @BuildStep
+    StayingBeansBuildItem staying(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index,
+            ValidationPhaseBuildItem phase,
+            BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
+        List<BeanInfo> beans = phase.getContext().beans().collect();
+        BeanClasses classes = classes(config, index);
+        OwnedBeans owned = new OwnedBeans(beans, classes, index.getComputingIndex());
+        Map<BeanInfo, String> reasons = new HashMap<>();
+        Set<BeanInfo> withLastingResults = new HashSet<>();
+        for (BeanInfo bean : beans) {
+            if (!bean.isClassBean() || !classes.isOfApplication(bean.getImplClazz())) {
+                continue;
+            }
+            // Another extension may have added the annotation.
+            boolean isCached = bean.hasAroundInvokeInterceptorWithBinding(BeanClasses.CACHE_RESULT);
+            if (isCached || (LivePoints.isScoped(bean) && classes.lastingResults(bean.getImplClazz()).findAny().isPresent())) {
+                withLastingResults.add(bean);
+            }
+            if (hasScopeFromSetting(bean, index.getIndex())) {
+                String reason = isCached ? BeanClasses.CACHED : owned.whyItMustStay(bean);
+                if (reason != null) {
+                    reasons.put(bean, reason);
+                }
+            }
+        }
+        if (!reasons.isEmpty()) {
+            resources.produce(new GeneratedResourceBuildItem(StayingBeans.RESOURCE, reasons.keySet().stream()
+                    .map(BeanInfo::getIdentifier).sorted().collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8)));
+            images.produce(new NativeImageResourceBuildItem(StayingBeans.RESOURCE));
+        }
+        StayingBeansBuildItem staying = new StayingBeansBuildItem(reasons.keySet(), withLastingResults);
+        if (config.follows(Live.BEANS)) {
+            logBeansThatStay(beans, reasons, classes,
+                    new LivePoints(beans, staying, index.getComputingIndex(), config.follows(Live.MAPPINGS)));
+        }
+        for (String name : config.liveExclude().orElse(List.of())) {
+            if (beans.stream()
+                    .anyMatch(it -> LivePoints.isScoped(it) && !staying.stays(it) && it.hasType(DotName.createSimple(name)))) {
+                LOG.warnf(
+                        "quarkus.raft-config.live-exclude names %s, which still follows changes. The setting does not apply to "
+                                + "@ConfigScoped beans, mappings and REST clients.",
+                        name);
+            }
+        }
+        return staying;
+    }
+
+    private static boolean hasScopeFromSetting(BeanInfo bean, IndexView index) {
+        return LivePoints.isScoped(bean) && !LivePoints.isAnnotated(bean, index);
+    }
+
+    /** @param reasons of the beans that have got the scope, and stay all the same */
+    private static void logBeansThatStay(List<BeanInfo> beans, Map<BeanInfo, String> reasons, BeanClasses classes,
+            LivePoints points) {
+        Set<BeanInfo> producing = beans.stream().filter(BeanInfo::isProducer).map(BeanInfo::getDeclaringBean)
+                .collect(Collectors.toSet());
+        SortedSet<String> lines = new TreeSet<>();
+        for (BeanInfo bean : beans) {
+            if (bean.isSynthetic() || !classes.isOfApplication(OwnedBeans.declaringClass(bean))) {
+                continue;
+            }
+            ClassInfo type = OwnedBeans.declaringClass(bean);
+            boolean isKept = (!LivePoints.isScoped(bean) || reasons.containsKey(bean))
+                    && bean.getAllInjectionPoints().stream().anyMatch(points::isKept);
+            if (isKept && bean.isProducerMethod() && classes.hasPlainProperty(bean.getTarget().orElseThrow().asMethod())) {
+                lines.add(type.name() + "#" + bean.getTarget().orElseThrow().asMethod().name() + "(): it is a producer");
+            }
+            if (!bean.isClassBean() || !classes.hasPlainProperty(type)) {
+                continue;
+            }
+            if (reasons.containsKey(bean)) {
+                lines.add(type.name() + ": " + reasons.get(bean));
+            } else if (hasOneInstance(bean, classes)) {
+                lines.add(type.name() + ": "
+                        + Objects.requireNonNullElse(
+                                classes.whyItKeepsItsScope(type, BuiltinScope.APPLICATION.is(bean.getScope())),
+                                "it has its scope from a stereotype, a superclass or another extension"));
+            } else if (isKept && BuiltinScope.DEPENDENT.is(bean.getScope())) {
+                lines.add(type.name() + ": " + (producing.contains(bean) ? BeanClasses.PRODUCES
+                        : "it is @Dependent, and a bean that stays injects it"));
+            }
+        }
+        if (!lines.isEmpty()) {
+            LOG.infof("These beans keep their @ConfigProperty values until a restart. If a new instance of one does no harm, "
+                    + "make it @ConfigScoped. Otherwise inject a LiveValue.%n\t- %s", String.join("\n\t- ", lines));
+        }
+    }
+
+    /** The implementation of an interface with {@code @Path} is {@code @Dependent}, but Quarkus REST creates it only once. */
+    private static boolean hasOneInstance(BeanInfo bean, BeanClasses classes) {
+        if (BuiltinScope.DEPENDENT.is(bean.getScope())) {
+            return classes.hasOneInstance(bean.getImplClazz(), bean.getImplClazz().declaredAnnotations());
+        }
+        return BuiltinScope.APPLICATION.is(bean.getScope()) || BuiltinScope.SINGLETON.is(bean.getScope());
+    }
+}

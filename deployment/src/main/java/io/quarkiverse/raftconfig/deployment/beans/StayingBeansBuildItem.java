@@ -1,0 +1,27 @@
+package io.quarkiverse.raftconfig.deployment.beans;
+
+import java.util.Set;
+
+import io.quarkus.arc.processor.BeanInfo;
+import io.quarkus.builder.item.SimpleBuildItem;
+
+/** The beans for which the scope alone does not say whether they follow changes. */
+public final class StayingBeansBuildItem extends SimpleBuildItem {
+    private final Set<BeanInfo> staying;
+    private final Set<BeanInfo> withLastingResults;
+
+    StayingBeansBuildItem(Set<BeanInfo> staying, Set<BeanInfo> withLastingResults) {
+        this.staying = staying;
+        this.withLastingResults = withLastingResults;
+    }
+
+    /** Whether the setting {@code live} has given {@code bean} its scope, but its instance is never replaced. */
+    boolean stays(BeanInfo bean) {
+        return staying.contains(bean);
+    }
+
+    /** Whether a cache or a framework keeps what a method of {@code bean} has returned, even if it gets a new instance. */
+    boolean hasLastingResults(BeanInfo bean) {
+        return withLastingResults.contains(bean);
+    }
+}

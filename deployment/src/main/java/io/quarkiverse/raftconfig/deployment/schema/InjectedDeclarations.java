@@ -1,0 +1,126 @@
+package io.quarkiverse.raftconfig.deployment.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jboss.jandex.AnnotationInstance;
+import org.jboss.jandex.AnnotationTarget;
+import org.jboss.jandex.AnnotationValue;
+import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.DotName;
+import org.jboss.jandex.FieldInfo;
+import org.jboss.jandex.MethodInfo;
+import org.jboss.jandex.Type;
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.deployment.beans.JandexTypes;
+import io.quarkiverse.raftconfig.deployment.beans.LivePoints;
+import io.quarkiverse.raftconfig.deployment.beans.LiveValueTransformer;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
+import io.quarkus.arc.processor.InjectionPointInfo;
+
+/** The property that a {@code @ConfigProperty} declares. */
+final class InjectedDeclarations {
+    private static final DotName CONFIG_PROPERTY = DotName.createSimple(ConfigProperty.class);
+    private static final Set<String> OPTIONAL = Set.of(Optional.class.getName(), OptionalInt.class.getName(),
+            OptionalLong.class.getName(), OptionalDouble.class.getName());
+    /** These types accept any text. */
+    private static final Set<String> TEXT = Set.of("org.eclipse.microprofile.config.ConfigValue",
+            "io.smallrye.config.ConfigValue");
+
+    private final InjectionPointInfo point;
+    private final ConstraintTexts constraints;
+    private final LivePoints points;
+    private @Nullable String defaultValue;
+
+    InjectedDeclarations(InjectionPointInfo point, ConstraintTexts constraints, LivePoints points) {
+        this.points = points;
+        this.point = point;
+        this.constraints = constraints;
+    }
+
+    List<Declaration> all() {
+        AnnotationInstance live = point.getRequiredQualifier(LiveValueTransformer.LIVE_VALUE_OF);
+        AnnotationInstance property = live != null && !live.value("mapping").asBoolean() ? live
+                : point.getRequiredQualifier(CONFIG_PROPERTY);
+        AnnotationTarget target = point.getAnnotationTarget();
+        if (property == null || target == null) {
+            return List.of();
+        }
+        AnnotationValue given = property.value("name");
+        String name = given != null && !given.asString().isEmpty() ? given.asString()
+                : LiveValueTransformer.defaultName(target);
+        AnnotationValue declaredDefault = property.value("defaultValue");
+        defaultValue = declaredDefault == null || declaredDefault.asString().equals(ConfigProperty.UNCONFIGURED_VALUE) ? null
+                : declaredDefault.asString();
+        if (target.kind() == AnnotationTarget.Kind.FIELD) {
+            FieldInfo field = target.asField();
+            return declared(name, field.declaringClass(), field.name());
+        }
+        MethodInfo method = target.asMethodParameter().method();
+        return declared(name, method.declaringClass(), method.name() + "(" + target.asMethodParameter().name() + ")");
+    }
+
+    private List<Declaration> declared(String name, ClassInfo in, String member) {
+        boolean live = points.isLive(point) || points.isOfRequests(point);
+        boolean optional = false;
+        boolean wrapped = false;
+        Type type = point.getType();
+        while (JandexTypes.isLive(type) || type.name().toString().equals(Optional.class.getName())) {
+            if (type.kind() != Type.Kind.PARAMETERIZED_TYPE) {
+                return List.of();
+            }
+            live |= JandexTypes.isLive(type);
+            wrapped |= JandexTypes.isLive(type) && !type.name().equals(LiveValueTransformer.LIVE_VALUE);
+            optional |= OPTIONAL.contains(type.name().toString());
+            type = type.asParameterizedType().arguments().get(0);
+        }
+        ValueType value = JandexTypes.valueType(type);
+        if (TEXT.contains(value.raw())) {
+            value = ValueType.of(String.class.getName());
+            optional = true;
+        }
+        optional |= OPTIONAL.contains(value.raw());
+        // A validator can check the content of a LiveValue, an Optional or a collection, but not the result of a Supplier.
+        List<String> rules = wrapped || member.endsWith(")") ? List.of() : constraints.ofField(in.name(), member);
+        List<Declaration> all = new ArrayList<>();
+        // Quarkus does not look up the value of a Supplier, a Provider or an Instance at the start.
+        boolean required = !optional && !wrapped && (defaultValue == null || defaultValue.isEmpty());
+        all.add(new Declaration(name, value, optional, live, in.name().toString(), member, false, null, rules, defaultValue,
+                required, Set.of(Trait.INJECTED)));
+        String element = elementName(name, value);
+        if (element != null) {
+            List<ValueType> arguments = value.arguments();
+            all.add(new Declaration(element, arguments.get(arguments.size() - 1), false, live, in.name().toString(), member,
+                    false, null, rules));
+        }
+        if (!JandexTypes.isLive(point.getType())) {
+            addTrait(all, Trait.ALSO_KEPT, points.isAlsoKept(point));
+            addTrait(all, Trait.MADE_LIVE, live && !points.isAskedFor(point) && !points.isOfRequests(point));
+            addTrait(all, Trait.LIFETIME_UNKNOWN, !live && points.hasUnknownLifetime(point));
+        }
+        return all;
+    }
+
+    private static void addTrait(List<Declaration> declarations, Trait trait, boolean applies) {
+        declarations.replaceAll(it -> applies ? it.with(trait) : it);
+    }
+
+    private static @Nullable String elementName(String name, ValueType type) {
+        if (type.arguments().isEmpty()) {
+            return null;
+        } else if (type.is(List.class) || type.is(Set.class)) {
+            return name + "[*]";
+        }
+        return type.is(Map.class) ? name + ".*" : null;
+    }
+}

@@ -1,0 +1,108 @@
+package io.quarkiverse.raftconfig.deployment.schema;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.jboss.jandex.IndexView;
+
+import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
+import io.quarkiverse.raftconfig.deployment.beans.ConfigCalls;
+import io.quarkiverse.raftconfig.deployment.beans.LivePoints;
+import io.quarkiverse.raftconfig.deployment.beans.LiveValueProcessor;
+import io.quarkiverse.raftconfig.deployment.beans.StayingBeansBuildItem;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
+import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
+import io.quarkus.arc.processor.InjectionPointInfo;
+import io.quarkus.deployment.Capabilities;
+import io.quarkus.deployment.annotations.BuildProducer;
+import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.annotations.BuildSteps;
+import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
+import io.quarkus.deployment.builditem.ConfigMappingBuildItem;
+import io.quarkus.deployment.builditem.ConfigPropertiesBuildItem;
+import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
+import io.quarkus.deployment.builditem.nativeimage.NativeImageResourceBuildItem;
+
+/** Adds the schema, which lists all properties that the application declares, to its resources. */
+@BuildSteps(onlyIf = RaftConfigEnabled.class)
+public final class SchemaProcessor {
+    /** The properties of Quarkus: most are protected, or only Quarkus reads them. */
+    private static final String PLATFORM = "quarkus.";
+
+    @BuildStep
+    SchemaBuildItem schema(ValidationPhaseBuildItem beans, List<ConfigMappingBuildItem> mappings,
+            List<ConfigPropertiesBuildItem> classes, CombinedIndexBuildItem index, List<SettingBuildItem> settings,
+            RaftConfigBuildTimeConfig config, Capabilities capabilities, StayingBeansBuildItem staying,
+            List<DeclaredPrefixBuildItem> prefixes,
+            BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
+        ConstraintTexts constraints = new ConstraintTexts(index.getComputingIndex());
+        List<Declaration> declarations = new ArrayList<>();
+        List<MappingRoot> roots = new ArrayList<>();
+        LivePoints points = new LivePoints(beans.getContext().beans().collect(), staying, index.getComputingIndex(),
+                config.follows(Live.MAPPINGS));
+        for (InjectionPointInfo point : beans.getContext().getInjectionPoints()) {
+            declarations.addAll(new InjectedDeclarations(point, constraints, points).all());
+        }
+        for (ConfigMappingBuildItem mapping : mappings) {
+            roots.add(new MappingRoot(mapping.getPrefix(), mapping.getConfigClass().getName(), false,
+                    MappedDeclarations.constrained(mapping.getConfigClass(), mapping.getPrefix(), constraints)));
+            declarations.addAll(declarationsOf(mapping, beans, points, constraints, index.getIndex()));
+        }
+        for (ConfigPropertiesBuildItem it : classes) {
+            roots.add(new MappingRoot(it.getPrefix(), it.getConfigClass().getName(), true, List.of(it.getPrefix())));
+            declarations.addAll(MappedDeclarations.ofClass(it.getConfigClass(), it.getPrefix(), constraints));
+        }
+        prefixes.forEach(it -> declarations.add(it.declaration));
+        Iterable<ConfigSource> sources = ConfigProvider.getConfig().getConfigSources();
+        List<Declaration> ofSettings = SettingBuildItem.declarations(settings, sources);
+        declarations.addAll(ofSettings);
+        RestClientDeclarations.in(index.getIndex(), beans).stream().filter(plain -> ofSettings.stream()
+                .noneMatch(it -> it.name().equals(plain.name()) && it.declaredIn().equals(plain.declaredIn())))
+                .forEach(declarations::add);
+        declarations.addAll(
+                ExpressionDeclarations.ofAnnotations(index.getIndex(), LiveJobsProcessor.follow(config, capabilities)));
+        // Quarkus reads its own settings once, also if a bean gets new instances of their mapping.
+        Predicate<Declaration> isOfPlatform = it -> it.name().startsWith(PLATFORM) && !it.has(Trait.SETTING)
+                && !it.has(Trait.OTHER_NAME);
+        Set<String> live = declarations.stream().filter(it -> it.live() && !isOfPlatform.test(it)).map(Declaration::name)
+                .collect(Collectors.toSet());
+        declarations.addAll(ExpressionDeclarations.ofConfiguration(sources, name -> live.contains(name)
+                || ofSettings.stream().anyMatch(it -> it.live() && SettingBuildItem.isElement(it.name(), name))));
+        declarations.removeIf(isOfPlatform);
+        roots.removeIf(it -> (it.prefix() + ".").startsWith(PLATFORM));
+        resources.produce(new GeneratedResourceBuildItem(SchemaText.RESOURCE,
+                SchemaText.write(roots, declarations).getBytes(StandardCharsets.UTF_8)));
+        images.produce(new NativeImageResourceBuildItem(SchemaText.RESOURCE));
+        return new SchemaBuildItem(roots, declarations);
+    }
+
+    private static List<Declaration> declarationsOf(ConfigMappingBuildItem mapping, ValidationPhaseBuildItem beans,
+            LivePoints points, ConstraintTexts constraints, IndexView index) {
+        Class<?> type = mapping.getConfigClass();
+        String prefix = mapping.getPrefix();
+        List<InjectionPointInfo> injecting = beans.getContext().getInjectionPoints().stream()
+                .filter(it -> LivePoints.injects(it, type, prefix)).toList();
+        List<InjectionPointInfo> following = injecting.stream().filter(it -> points.followsMapping(it, type, prefix)).toList();
+        boolean isAskedFor = following.stream().anyMatch(points::isAskedFor) || LiveValueProcessor.livePoints(beans)
+                .anyMatch(it -> it.value("mapping").asBoolean() && it.value("type").asString().equals(type.getName())
+                        && it.value("name").asString().equals(prefix));
+        boolean live = isAskedFor || !following.isEmpty();
+        boolean isAlsoKept = live && (following.size() < injecting.size()
+                || following.stream().anyMatch(it -> points.isUnwatched(it) || (points.isAskedFor(it) && points.isAlsoKept(it)))
+                || new ConfigCalls(index).looksUp(type));
+        return MappedDeclarations.ofMapping(type, prefix, live, constraints).stream()
+                .map(it -> isAlsoKept ? it.with(Trait.ALSO_KEPT) : it)
+                .map(it -> live && !isAskedFor ? it.with(Trait.MADE_LIVE) : it).toList();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quarkiverse.raftconfig.deployment.schema;
+
+import org.jspecify.annotations.NullMarked;

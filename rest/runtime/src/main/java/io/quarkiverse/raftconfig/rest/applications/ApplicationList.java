@@ -1,0 +1,87 @@
+package io.quarkiverse.raftconfig.rest.applications;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Instances;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.trial.Applications;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.cluster.Members;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.properties.EffectViews;
+import io.smallrye.mutiny.Uni;
+
+/** Lists the running applications. It asks only the members, to which followers have reported. */
+public record ApplicationList(Node node) {
+    private static final long ANSWER_MILLIS = 1_500;
+
+    public Uni<ResponseBuilder> read(Call call) {
+        Caller caller = Caller.of(call);
+        caller.requireAny();
+        call.throwIfInvalid();
+        Applications applications = Members.requireMember(node).applications();
+        NodeStatus status = node.status();
+        SortedMap<NodeId, CompletableFuture<Frame.Census>> answers = new TreeMap<>();
+        answers.put(status.identity().nodeId(), applications.census().toCompletableFuture());
+        status.membership().replicas().forEach(replica -> answers.computeIfAbsent(replica.node(),
+                member -> applications.censusOf(member, ANSWER_MILLIS).toCompletableFuture()));
+        return Responses.onWorker(() -> CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)))
+                .map(done -> {
+                    ObjectNode view = view(Frame.Census.sum(answers.values().stream().map(CompletableFuture::join)), caller);
+                    answers.entrySet().stream().filter(it -> it.getValue().join().builds().isEmpty())
+                            .map(it -> it.getKey().value()).forEach(view.putArray("missingMembers")::add);
+                    return Responses.ok(view);
+                });
+    }
+
+    private ObjectNode view(Frame.Census census, Caller caller) {
+        SortedMap<String, SortedMap<Build, Instances>> byName = new TreeMap<>();
+        census.builds().forEach((build, instances) -> {
+            if (!build.equals(Build.UNKNOWN)
+                    && caller.rights().coverAll(Right.READ, Name.withProfile(build.application(), ""))) {
+                byName.computeIfAbsent(build.application(), name -> new TreeMap<>()).put(build, instances);
+            }
+        });
+        ObjectNode view = Json.object().put("revision", node.state().revision());
+        ArrayNode list = view.putArray("applications");
+        byName.forEach((name, builds) -> add(list.addObject().put("name", name), builds));
+        Instances unknown = census.builds().get(Build.UNKNOWN);
+        return view.put("unknown", unknown == null ? 0 : unknown.count());
+    }
+
+    private static void add(ObjectNode application, SortedMap<Build, Instances> builds) {
+        Instances all = builds.values().stream().reduce(Instances::and).orElseThrow();
+        ArrayNode list = application.put("instances", all.count()).put("lowestRevision", all.lowestRevision())
+                .putArray("builds");
+        builds.forEach((build, instances) -> {
+            ObjectNode view = list.addObject().put("id", build.id()).put("fingerprint", build.schema());
+            build.profiles().forEach(view.putArray("profiles")::add);
+            view.put("instances", instances.count()).put("lowestRevision", instances.lowestRevision());
+            ObjectNode pending = view.putObject("restartPending").put("instances", instances.outdated().instances());
+            instances.outdatedNodes().forEach(pending.putArray("nodes")::add);
+            instances.outdated().byName().keySet().forEach(pending.putArray("names")::add);
+            ArrayNode failed = view.putArray("failed");
+            instances.failed().forEach((place, count) -> EffectViews.addIfAny(
+                    failed.addObject().put("place", place.place()).put("reason", place.reason()).put("instances", count),
+                    "names", instances.rejectedNames().getOrDefault(place, List.of())));
+            instances.startupValues().forEach(
+                    (node, values) -> view.withArray("startupValues").addObject().put("node", node).put("values", values));
+        });
+    }
+}

@@ -1,0 +1,175 @@
+package io.quarkiverse.raftconfig.rest.applications;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.usage.Effect;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.cluster.MemberAnswers;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Cursor;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.Timeout;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.rest.properties.EffectViews;
+import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
+import io.quarkiverse.raftconfig.runtime.schema.OldValues;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.source.StalePlace;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+
+/**
+ * Lists which replicated properties the application on a node uses, and what it gets from other config sources. Only that
+ * node knows, so other nodes ask it. The pages show the current state and not one revision, because the other sources have no
+ * revisions.
+ */
+public final class EffectiveReads {
+    /** The size of a page, because nodes exchange a page in one message. */
+    private static final long PAGE_BYTES = 1 << 20;
+
+    private final Node node;
+    private final NameRules names;
+    private final Usages usages;
+    private final PropertyUses uses;
+    private final OldValues oldValues;
+    private final LiveParts parts;
+    private final Shadows shadows;
+    private final OtherValues others;
+
+    public EffectiveReads(Node node, ConfigClient client, Usages usages, LiveParts parts, OtherValues others) {
+        this.node = node;
+        this.names = client.validator().names();
+        this.usages = usages;
+        this.uses = usages.uses();
+        this.oldValues = usages.oldValues();
+        this.parts = parts;
+        this.shadows = usages.shadows();
+        this.others = others;
+    }
+
+    public Uni<ResponseBuilder> read(Call call, String id) {
+        String prefix = call.prefix();
+        int limit = call.limit();
+        Cursor cursor = call.cursor();
+        Caller.of(call).requireReadBelow(prefix);
+        call.throwIfInvalid();
+        var pageRequest = new PeerRequest.Effective(Timeout.DEFAULT.toMillis(), limit, prefix,
+                cursor == null ? null : cursor.after(), Caller.of(call).rights().have(Right.ADMIN));
+        return MemberAnswers.of(node, id, pageRequest, () -> Uni.createFrom().item(() -> page(pageRequest)))
+                .map(page -> page.has("next") ? Responses.ok(page).header("Link",
+                        PropertyReads.link(call, prefix, limit, page.get("next").textValue())) : Responses.ok(page));
+    }
+
+    public ObjectNode page(PeerRequest.Effective request) {
+        VisibleState state = node.state().visible();
+        ObjectNode view = Json.object().put("nodeId", node.status().identity().nodeId().value())
+                .put("revision", state.revision()).put("ordinal", shadows.ordinal());
+        ArrayNode stored = view.putArray("properties");
+        ArrayNode declared = view.putArray("notStored");
+        SortedMap<String, Property> properties = new TreeMap<>();
+        state.table().page(request.prefix(), request.after(), request.limit() + 1).forEach(it -> properties.put(it.name(), it));
+        SortedSet<String> all = others.names(request.prefix(), request.after());
+        all.addAll(properties.keySet());
+        List<StalePlace> stale = parts.stale();
+        long bytes = 0;
+        String last = "";
+        for (String name : all) {
+            if (stored.size() + declared.size() == request.limit() || bytes > PAGE_BYTES) {
+                return withOldValues(view, request, last).put("next", new Cursor(state.revision(), last).toString());
+            }
+            Property property = properties.get(name);
+            if (property != null) {
+                stored.add(view(property, request.environment(), stale));
+                bytes += PublishedState.sizeBytes(property);
+            } else {
+                ObjectNode other = others.view(name, request.environment());
+                addRejections(other, name, stale);
+                declared.add(other);
+                bytes += name.length() + other.path("value").asText().length();
+            }
+            last = name;
+        }
+        return withOldValues(view, request, null);
+    }
+
+    /**
+     * Adds the names of this page of which this instance or its followers use an older value. They need not be stored any more.
+     *
+     * @param last null on the last page
+     */
+    private ObjectNode withOldValues(ObjectNode view, PeerRequest.Effective request, @Nullable String last) {
+        String after = request.after();
+        Predicate<String> isOnPage = name -> name.startsWith(request.prefix()) && (after == null || name.compareTo(after) > 0)
+                && (last == null || name.compareTo(last) <= 0);
+        SortedMap<String, SortedSet<String>> own = oldValues.find(isOnPage);
+        SortedMap<String, Long> ofFollowers = node.followers().outdated().byName();
+        ArrayNode list = view.put("followers", node.followers().below().followers()).putArray("restartPending");
+        Stream.concat(own.keySet().stream(), ofFollowers.keySet().stream().filter(isOnPage)).sorted().distinct()
+                .forEach(name -> {
+                    ObjectNode application = list.addObject().put("name", name)
+                            .put("followers", ofFollowers.getOrDefault(name, 0L));
+                    own.getOrDefault(name, Collections.emptySortedSet()).forEach(application.putArray("places")::add);
+                });
+        return view;
+    }
+
+    private ObjectNode view(Property property, boolean environment, List<StalePlace> stale) {
+        String name = property.name();
+        Shadows.Winner winner = shadows.winner(property, Name.of(name).withoutProfile());
+        boolean tried = shadows.isTried(name);
+        boolean effective = !tried && shadows.sees(property, winner);
+        ObjectNode view = EffectViews.add(Views.property(property, names), usages.of(name), uses.isOfInactiveProfile(name))
+                .put("effective", effective)
+                .put("protected", names.isProtected(name));
+        if (effective && addRejections(view, name, stale)) {
+            view.put("effective", false);
+        }
+        if (view.has("ignoredBy") && uses.effect(name) == Effect.UNUSED) {
+            view.put("effective", false);
+        }
+        if (tried) {
+            view.put("tried", true);
+        }
+        if (tried || effective || winner.source() == null) {
+            // No source overrides it: the application does not use it because its name is protected or has another profile.
+            view.putNull("shadowedBy");
+            others.addDeployed(view, Name.of(name).withoutProfile(), environment);
+        } else {
+            Views.addShadow(view, winner);
+            others.add((ObjectNode) view.get("shadowedBy"), Name.of(winner.name()).withoutProfile(), environment);
+        }
+        return view;
+    }
+
+    /** Returns whether a place has rejected the present value of {@code name}. */
+    private static boolean addRejections(ObjectNode view, String name, List<StalePlace> stale) {
+        stale.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
+                .forEach(it -> view.withArray("rejectedBy").addObject().put("place", it.place()).put("reason", it.reason()));
+        return view.has("rejectedBy");
+    }
+}

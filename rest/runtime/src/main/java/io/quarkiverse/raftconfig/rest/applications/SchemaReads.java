@@ -1,0 +1,51 @@
+package io.quarkiverse.raftconfig.rest.applications;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.cluster.usage.Description;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.properties.EffectViews;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.smallrye.mutiny.Uni;
+
+/** Lists what a build of an application declares: which values are allowed, and which class declares them. */
+public record SchemaReads(Usages usages, DeclaredValues values) {
+    /** Of the application on this node. */
+    public Uni<ResponseBuilder> read(Call call) {
+        Caller.of(call).requireAny();
+        call.throwIfInvalid();
+        return Uni.createFrom().item(Responses.ok(view(usages.schema().fingerprint(), usages.describe(values))));
+    }
+
+    static ObjectNode view(String fingerprint, Description description) {
+        ObjectNode view = Json.object().put("fingerprint", fingerprint);
+        ArrayNode declarations = view.putArray("declarations");
+        description.declarations().forEach(it -> add(declarations.addObject(), it));
+        ArrayNode mappings = view.putArray("mappings");
+        description.mappings()
+                .forEach(it -> mappings.addObject().put("prefix", it.prefix()).put("declaredBy", it.declaredBy()));
+        return view;
+    }
+
+    private static void add(ObjectNode view, Description.Declared declared) {
+        view.put("name", declared.name())
+                .put("type", declared.type())
+                .put("allowed", declared.allowed())
+                .put("optional", declared.isOptional())
+                .put("effect", declared.effect().toString())
+                .put("declaredBy", declared.declaredBy())
+                .put("secret", declared.isSecret());
+        if (declared.isOtherName()) {
+            view.put("otherName", true);
+        }
+        declared.constraints().forEach(view.putArray("constraints")::add);
+        EffectViews.addIfAny(view, "values", declared.values());
+    }
+}

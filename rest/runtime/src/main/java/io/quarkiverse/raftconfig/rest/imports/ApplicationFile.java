@@ -1,0 +1,116 @@
+package io.quarkiverse.raftconfig.rest.imports;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.rest.http.Call;
+
+/**
+ * The parameter {@code application}: the file has the names as that application reads them, and the store has them as its own
+ * properties. For {@code orders}:
+ *
+ * <pre>
+ * file     a=1  %prod.a=2  %dev.a=3  b=4
+ * store    %orders.a=2  %orders.b=4
+ * </pre>
+ *
+ * @param application null for a file that has the names as they are stored
+ * @param profiles whose values an import takes; the last one wins, as in {@code quarkus.profile}
+ * @param namesProfiles whether the request has named these
+ */
+record ApplicationFile(@Nullable String application, List<String> profiles, boolean namesProfiles) {
+
+    private static final List<String> DEFAULT_PROFILES = List.of("prod");
+
+    static ApplicationFile ofExport(Call call) {
+        String application = call.get("application");
+        if (application != null && !PropertyName.isApplication(application)) {
+            call.checks().addViolation("application", "must be " + PropertyName.APPLICATION_FORM);
+        }
+        return new ApplicationFile(application, DEFAULT_PROFILES, false);
+    }
+
+    static ApplicationFile ofImport(Call call) {
+        ApplicationFile file = ofExport(call);
+        String given = call.get("profile");
+        if (given == null) {
+            return file;
+        }
+        List<String> profiles = List.of(given.split(",", -1));
+        if (file.application == null) {
+            call.checks().addViolation("profile", "must be sent together with application");
+        } else if (given.length() > PropertyName.BYTES_MAX || !profiles.stream().allMatch(PropertyName::isProfile)) {
+            call.checks().addViolation("profile", "must be names of profiles, separated by commas, such as prod,eu");
+        }
+        return new ApplicationFile(file.application, profiles, true);
+    }
+
+    /**
+     * A profile of the request that may be mistyped, because the file has only others; null if there is none. The values
+     * without a profile would replace those of the profile that was meant.
+     *
+     * @param names of the file
+     */
+    @Nullable
+    String missingProfile(Set<String> names) {
+        Set<String> inFile = names.stream().flatMap(it -> Stream.ofNullable(Name.of(it).profile()))
+                .filter(it -> !it.equals(application)).collect(Collectors.toSet());
+        return !namesProfiles || inFile.isEmpty() ? null
+                : profiles.stream().filter(it -> !inFile.contains(it) && !it.equals(application)).findFirst().orElse(null);
+    }
+
+    /** @param name or a prefix, as the file has it */
+    String stored(String name) {
+        return application == null ? name : Name.withProfile(application, name);
+    }
+
+    /**
+     * The values of a file under the names with which they are stored. Those of other profiles are left out.
+     *
+     * @param values null for names without a value
+     * @param isSecret true for stored names of secrets. Without a value for the profile, a secret must not get that for all
+     */
+    SortedMap<String, @Nullable String> stored(SortedMap<String, @Nullable String> values, Predicate<String> isSecret) {
+        if (application == null) {
+            return new TreeMap<>(values);
+        }
+        SortedMap<String, @Nullable String> stored = new TreeMap<>();
+        values.forEach((name, value) -> {
+            String profile = Name.of(name).profile();
+            // An invalid name stays, so that the import reports it.
+            if (profile == null || !PropertyName.isProfile(profile)) {
+                stored.put(stored(name), value);
+            }
+        });
+        for (String profile : Stream.concat(profiles.stream(), Stream.of(application)).toList()) {
+            for (Map.Entry<String, @Nullable String> entry : values.entrySet()) {
+                Name name = Name.of(entry.getKey());
+                if (profile.equals(name.profile())) {
+                    String own = stored(name.withoutProfile());
+                    if (entry.getValue() != null || !stored.containsKey(own) || isSecret.test(own)) {
+                        stored.put(own, entry.getValue());
+                    }
+                }
+            }
+        }
+        return stored;
+    }
+
+    /** A property below {@link #stored(String)}, with the name that it has in the file. */
+    Property inFile(Property stored) {
+        return application == null ? stored
+                : new Property(stored.name().substring(stored("").length()), stored.value(), stored.revision(),
+                        stored.createdRevision(), stored.version(), stored.modifiedBy(), stored.modifiedAt(), stored.comment());
+    }
+}

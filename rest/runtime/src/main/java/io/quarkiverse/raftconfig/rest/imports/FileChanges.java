@@ -1,0 +1,287 @@
+package io.quarkiverse.raftconfig.rest.imports;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.rest.access.Rights;
+import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.Writer;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+
+/**
+ * The differences between an imported file and the store. A secret with a value always counts as different: otherwise a dry
+ * run would show whether a guessed value is correct.
+ *
+ * @param skipped the properties that are left out, and why
+ */
+record FileChanges(List<Change> changes, List<Violation> skipped) {
+    private static final String SECRET_OF_CHANGED_LIST = "is a secret without a value in the file, in a list that the file changes, so "
+            + "it could end up in another element. Add its value to the file, or change single properties with PUT";
+    private static final String FOR_ADMINS = "needs the right admin: it concerns logging, the login, or the library of an extension";
+    private static final String PART_OF_TEXT = "is one element of a list that the store has as one value with commas. Add the whole list "
+            + "to the file";
+    private static final String OF_KEPT_LIST = "belongs to a list with other properties that can't be imported, so the whole list is kept "
+            + "as it is";
+    private static final String OF_DRIFTED_LIST = "belongs to a list that somebody else has changed, so the whole list is kept";
+
+    /**
+     * @param now the properties of the store
+     * @param obstacle why a valid change can't be made, such as a missing trial; null if it can
+     * @param drifted returns the names of those differences that the import leaves as they are
+     * @throws Problem if some properties can't be stored, and the client has not asked to skip them
+     * @throws LimitExceeded in the same case, if a name or value is too large
+     */
+    static FileChanges of(PropertyFiles.Import file, ConfigTable now, WriteValidator validator,
+            Function<Change, @Nullable String> obstacle, Function<List<Change>, Set<String>> drifted) {
+        FileSecrets secrets = new FileSecrets(now, validator.names());
+        SortedMap<String, @Nullable String> values = secrets.withoutPlaceholders(file.values());
+        ImportOptions options = file.options();
+        Rights rights = file.request().caller().rights();
+        Map<Change, String> refused = new LinkedHashMap<>();
+        // They are not compared with the store: the caller may have no right to read them.
+        values.keySet().stream().filter(it -> !options.covers(it) && values.get(it) != null)
+                .forEach(it -> refused.put(removal(it), "is not below the prefix " + Checks.printable(options.prefix())));
+        values.keySet().removeIf(it -> !options.covers(it));
+
+        FileLists lists = new FileLists(values, now, secrets);
+        List<Change> differences = differences(values, now, secrets);
+        lists.removals(options.replaces()).stream()
+                .filter(it -> options.covers(it) && !options.ignores(it, validator.names()) && !rights.needAdminFor(it))
+                .forEach(it -> differences.add(removal(it)));
+        if (options.keepsSecrets()) {
+            secrets.removeStored(differences);
+        }
+        List<Violation> reasons = leaveOutDrift(drifted.apply(differences), differences);
+
+        Set<String> parts = new TreeSet<>(options.replaces() ? List.of() : lists.partsOfTexts());
+        List<Change> changes = new ArrayList<>();
+        List<Change> removals = new ArrayList<>();
+        for (Change change : differences) {
+            String value = change.value();
+            if (value == null) {
+                add(change, obstacle.apply(change), removals, refused);
+            } else if (!parts.contains(change.name())) {
+                String problem = rights.needAdminFor(change.name()) ? FOR_ADMINS
+                        : secrets.isEncrypted(change.name(), value) ? FileSecrets.ENCRYPTED : validator.problem(change);
+                add(change, problem == null ? obstacle.apply(change) : problem, changes, refused);
+            }
+        }
+        parts.forEach(it -> refused.put(removal(it), PART_OF_TEXT));
+        lists.unclearSecrets(Stream.concat(changes.stream(), removals.stream()).map(Change::name).toList())
+                .forEach(it -> refused.put(removal(it), SECRET_OF_CHANGED_LIST));
+        FileChanges found = withWholeLists(changes, removals, refused, options, validator);
+        reasons.addAll(found.skipped);
+        return new FileChanges(found.changes, reasons);
+    }
+
+    private static List<Change> differences(SortedMap<String, @Nullable String> values, ConfigTable now, FileSecrets secrets) {
+        List<Change> differences = new ArrayList<>();
+        values.forEach((name, value) -> {
+            if (value != null && (secrets.isSecret(name) || now.get(name).filter(it -> it.value().equals(value)).isEmpty())) {
+                differences.add(new Change(name, value, Expectation.none()));
+            }
+        });
+        return differences;
+    }
+
+    /** Removes the names {@code drifted} from {@code differences}, with the rest of their lists. Returns that rest. */
+    private static List<Violation> leaveOutDrift(Set<String> drifted, List<Change> differences) {
+        Set<String> roots = drifted.stream().map(it -> Name.of(it).root()).collect(Collectors.toSet());
+        differences.removeIf(it -> drifted.contains(it.name()));
+        List<Violation> reasons = new ArrayList<>();
+        leaveOut(differences.stream().filter(it -> roots.contains(Name.of(it.name()).root())).toList(), OF_DRIFTED_LIST,
+                differences, reasons);
+        return reasons;
+    }
+
+    private static FileChanges withWholeLists(List<Change> changes, List<Change> removals, Map<Change, String> refused,
+            ImportOptions options, WriteValidator validator) {
+        List<Violation> reasons = new ArrayList<>();
+        refused.forEach((change, problem) -> reasons.add(new Violation(Checks.printable(change.name()), problem)));
+        if (!refused.isEmpty() && !options.skipsRefused()) {
+            throw notImported(refused.keySet(), reasons, validator);
+        }
+        // A list is imported completely or not at all. Otherwise it would be a mix of the old and the new one.
+        Set<String> kept = new HashSet<>();
+        refused.keySet().forEach(it -> kept.addAll(Name.of(it.name()).listsAround()));
+        changes.stream().filter(it -> isOf(kept, it.name()))
+                .forEach(it -> reasons.add(new Violation(Checks.printable(it.name()), OF_KEPT_LIST)));
+        changes.removeIf(it -> isOf(kept, it.name()));
+        removals.stream().filter(it -> !kept.contains(it.name()) && !isOf(kept, it.name())).forEach(changes::add);
+        return new FileChanges(changes, reasons);
+    }
+
+    /**
+     * Leaves out an element of a list or map if a part of it is left out, and whatever else would keep the application from
+     * starting.
+     */
+    FileChanges withoutHalves(ConfigClient client, PropertyUses uses) {
+        ApplicationChecks values = client.validator().values();
+        Writer writer = client.writer();
+        List<Change> whole = new ArrayList<>(changes);
+        List<Violation> reasons = new ArrayList<>(skipped);
+        skipped.forEach(it -> leaveOutWith(it.name(), values.elementAround(it.name()), !uses.isOfInactiveProfile(it.name()),
+                whole, reasons));
+
+        List<Violation> problems = writer.problemsOfNextStart(whole);
+        while (!problems.isEmpty()) {
+            // Several problems may concern one element, which the first of them removes.
+            List<Change> present = List.copyOf(whole);
+            for (Violation problem : problems) {
+                String part = values.elementAround(problem.name());
+                Change cause = below(part, present).isEmpty() ? removalThatCauses(problem, present, writer) : null;
+                if (cause != null) {
+                    if (whole.remove(cause)) {
+                        reasons.add(new Violation(Checks.printable(cause.name()), "is kept, because the expression of "
+                                + problem.name() + " refers to it, and the application needs that to start"));
+                    }
+                    continue;
+                }
+                while (!part.isEmpty() && below(part, present).isEmpty()) {
+                    part = Name.of(part).around();
+                }
+                leaveOut(below(part, whole), "belongs together with " + problem.name() + ", which is missing or can't be "
+                        + "imported", whole, reasons);
+            }
+            problems = writer.problemsOfNextStart(whole);
+        }
+        return new FileChanges(whole, reasons);
+    }
+
+    /** By name, why a change must be left out because of the {@code problems} that another application has found. */
+    Map<String, String> causesOf(List<Violation> problems) {
+        Map<String, String> reasons = new HashMap<>();
+        for (Violation problem : problems) {
+            if (changes.stream().anyMatch(it -> it.name().equals(problem.name()))) {
+                reasons.put(problem.name(), problem.message());
+                continue;
+            }
+            String part = Name.of(problem.name()).withoutProfile();
+            while (!part.isEmpty() && below(part, changes).isEmpty()) {
+                part = Name.of(part).around();
+            }
+            if (!part.isEmpty()) {
+                below(part, changes).forEach(it -> reasons.putIfAbsent(it.name(),
+                        "belongs together with " + problem.name() + ", which " + problem.message()));
+            }
+        }
+        return reasons;
+    }
+
+    /**
+     * For a property that the file does not change: the removal after which its expression refers to nothing; null if the
+     * problem has another cause.
+     */
+    private static @Nullable Change removalThatCauses(Violation problem, List<Change> changes, Writer writer) {
+        List<Change> removals = changes.stream().filter(it -> it.value() == null || it.value().isEmpty()).toList();
+        IntPredicate causes = count -> writer.problemsOfNextStart(removals.subList(0, count)).contains(problem);
+        if (removals.isEmpty() || !causes.test(removals.size())) {
+            return null;
+        }
+        // A binary search, because a replace may remove thousands.
+        int tooFew = 0;
+        int enough = removals.size();
+        while (enough - tooFew > 1) {
+            int middle = (tooFew + enough) / 2;
+            if (causes.test(middle)) {
+                enough = middle;
+            } else {
+                tooFew = middle;
+            }
+        }
+        return removals.get(enough - 1);
+    }
+
+    /**
+     * Leaves out what depends on the property {@code skipped}. If it has a profile that this instance does not have, the
+     * values for other profiles don't.
+     *
+     * @param element that contains it; its name without the profile if there is none
+     */
+    private static void leaveOutWith(String skipped, String element, boolean isActive, List<Change> changes,
+            List<Violation> reasons) {
+        String profile = Name.of(skipped).profile();
+        String plain = Name.of(skipped).withoutProfile();
+        if (!element.equals(plain)) {
+            leaveOut(below(element, changes).stream()
+                    .filter(it -> isActive || Objects.equals(Name.of(it.name()).profile(), profile)).toList(),
+                    "belongs together with " + skipped + ", which can't be imported", changes, reasons);
+        } else if (profile != null && isActive) {
+            leaveOut(changes.stream().filter(it -> it.name().equals(plain)).toList(),
+                    "would take the place of " + skipped + ", which is for an active profile and can't be imported",
+                    changes, reasons);
+        }
+    }
+
+    private static void leaveOut(List<Change> some, String reason, List<Change> changes, List<Violation> reasons) {
+        some.forEach(it -> reasons.add(new Violation(Checks.printable(it.name()), reason)));
+        changes.removeAll(new HashSet<>(some));
+    }
+
+    /** Rejects a file of which no value is left, unless it is <code>{}</code>. A replace would remove all other properties. */
+    void requireValues(PropertyFiles.Import file, FileSecrets secrets) {
+        Set<String> leftOut = skipped.stream().map(Violation::name).collect(Collectors.toSet());
+        boolean hasValues = secrets.withoutPlaceholders(file.values()).entrySet().stream()
+                .anyMatch(it -> it.getValue() != null && !leftOut.contains(Checks.printable(it.getKey())));
+        // An export of a store that only has secrets has no values either, but it changes nothing.
+        if (!hasValues && !file.values().isEmpty() && !(skipped.isEmpty() && changes.isEmpty())) {
+            throw new Refused(Stream.concat(
+                    Stream.of(new Violation("body", "has no property with a value that can be imported. Check the file")),
+                    skipped.stream()).limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList());
+        }
+    }
+
+    private static List<Change> below(String part, List<Change> changes) {
+        return changes.stream().filter(it -> Name.isBelow(part, Name.of(it.name()).withoutProfile())).toList();
+    }
+
+    private static boolean isOf(Set<String> lists, String name) {
+        return Name.of(name).listsAround().stream().anyMatch(lists::contains);
+    }
+
+    private static Change removal(String name) {
+        return new Change(name, null, Expectation.none());
+    }
+
+    private static void add(Change change, @Nullable String problem, List<Change> possible, Map<Change, String> refused) {
+        if (problem == null) {
+            possible.add(change);
+        } else {
+            refused.put(change, problem);
+        }
+    }
+
+    private static Problem notImported(Set<Change> refused, List<Violation> reasons, WriteValidator validator) {
+        boolean names = refused.stream().anyMatch(it -> PropertyName.problem(it.name()) != null);
+        if (!names) {
+            validator.checkSizesOfImport(refused.stream());
+        }
+        return Problem.notImported(names, reasons.subList(0, Math.min(reasons.size(), WriteValidator.IMPORT_VIOLATIONS_MAX)));
+    }
+}

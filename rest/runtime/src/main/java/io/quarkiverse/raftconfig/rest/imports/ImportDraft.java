@@ -1,0 +1,129 @@
+package io.quarkiverse.raftconfig.rest.imports;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.writes.Drift;
+import io.quarkiverse.raftconfig.writes.DriftSearch;
+import io.quarkiverse.raftconfig.writes.ImportSource;
+import io.quarkiverse.raftconfig.writes.RequiredTrials;
+import io.quarkiverse.raftconfig.writes.SourceMarks;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+
+/**
+ * All that an import would write in one state, and what its response reports besides the changes.
+ *
+ * @param before the properties that the file was compared with
+ * @param confirmed as in {@link SourceMarks.Marked}
+ * @param drift that the import keeps, skips or overwrites. The write finds any other drift, and is rejected
+ */
+record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges found, List<Change> confirmed,
+        @Nullable String comment, List<Drift> drift, List<String> missingSecrets) {
+
+    /**
+     * @param revision of {@code state} that the file is based on
+     * @param rejected by name, why another application rejects a change
+     */
+    static ImportDraft of(PropertyFiles.Import file, VisibleState state, long revision, ConfigClient client,
+            PropertyUses uses, Map<String, String> rejected) {
+        ImportOptions options = file.options();
+        WriteValidator validator = client.validator();
+        // As in an export, so temporary values count as different only if the file changes what stays after them.
+        ConfigTable table = state.lastingAt(revision);
+        FileSecrets secrets = new FileSecrets(table, validator.names());
+        ImportSource source = options.source();
+        SourceMarks marks = source == null ? null : new SourceMarks(source, state.asOf(revision), validator.names());
+
+        boolean overwrites = !options.keepsDrift() && options.guards().source() == null;
+        List<Drift> kept = new ArrayList<>();
+        Function<Change, @Nullable String> untried = untried(file, state, validator);
+        Function<Change, @Nullable String> obstacle = it -> rejected.getOrDefault(it.name(), untried.apply(it));
+        FileChanges possible = FileChanges.of(file, table, validator, obstacle, differences -> {
+            if (marks != null && !overwrites) {
+                // The caller can't change the others, and may have no right to read who has.
+                kept.addAll(new DriftSearch(marks).overwrittenBy(
+                        differences.stream().filter(it -> !file.request().caller().rights().needAdminFor(it.name())).toList()));
+            }
+            return options.keepsDrift() ? kept.stream().map(Drift::name).collect(Collectors.toSet()) : Set.of();
+        });
+        FileChanges found = options.skipsRefused() ? possible.withoutHalves(client, uses) : possible;
+        found.requireValues(file, secrets);
+        List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), found.changes(),
+                validator);
+        if (marks == null) {
+            return new ImportDraft(file, table, found, List.of(), file.request().comment(), List.of(), missing);
+        }
+        // An import also keeps the drift of a property that it skips, and the next import must find it again.
+        Set<String> written = found.changes().stream().map(Change::name).collect(Collectors.toSet());
+        kept.removeIf(it -> written.contains(it.name()));
+        SourceMarks.Marked marked = marks.mark(found.changes(), sameValues(file, secrets, validator), kept,
+                file.request().comment());
+        return new ImportDraft(file, table, found, marked.confirmed(), marked.comment(),
+                overwrites ? new DriftSearch(marks).overwrittenBy(found.changes()) : kept, missing);
+    }
+
+    /** For a repeated import without the properties from before, so that the whole file counts as different. */
+    static ImportDraft ofWholeFile(PropertyFiles.Import file, ConfigTable empty, WriteValidator validator) {
+        return new ImportDraft(file, empty, FileChanges.of(file, empty, validator, change -> null, differences -> Set.of()),
+                List.of(), null, List.of(), List.of());
+    }
+
+    /** A dry run ignores that a change needs a trial, unless it is to show what is left out. */
+    private static Function<Change, @Nullable String> untried(PropertyFiles.Import file, VisibleState state,
+            WriteValidator validator) {
+        WriteRequest request = file.request();
+        Write empty = request.write(Write.Kind.IMPORT, request.transaction(null, List.of()));
+        RequiredTrials trials = new RequiredTrials(validator);
+        return change -> request.isDryRun() && !file.options().skipsRefused() ? null : trials.problem(change, empty, state);
+    }
+
+    /** The values of the file that the store has already, and that could be written again. */
+    private static List<Change> sameValues(PropertyFiles.Import file, FileSecrets secrets, WriteValidator validator) {
+        return file.values().entrySet().stream().map(it -> new Change(it.getKey(), it.getValue(), Expectation.none()))
+                .filter(it -> file.options().covers(it.name()) && !secrets.isSecret(it.name())
+                        && secrets.now().get(it.name()).filter(stored -> stored.value().equals(it.value())).isPresent()
+                        && !file.request().caller().rights().needAdminFor(it.name()) && validator.problem(it) == null)
+                .toList();
+    }
+
+    Write write() {
+        WriteRequest request = file.request();
+        List<Change> all = Stream.concat(found.changes().stream(), confirmed.stream()).toList();
+        return request.write(Write.Kind.IMPORT, request.transaction(comment, all).expecting(before.revision()))
+                .guardedBy(file.options().guards());
+    }
+
+    ObjectNode addTo(ObjectNode view) {
+        if (file.options().skipsRefused() || !found.skipped().isEmpty()) {
+            ArrayNode skipped = view.putArray("skipped");
+            found.skipped().forEach(it -> skipped.addObject().put("name", it.name()).put("reason", it.message()));
+        }
+        if (file.options().source() != null) {
+            Views.addDrift(view, drift);
+            confirmed.stream().map(Change::name).forEach(view.putArray("confirmed")::add);
+        }
+        if (!missingSecrets.isEmpty()) {
+            missingSecrets.forEach(view.putArray("missingSecrets")::add);
+        }
+        return view;
+    }
+}

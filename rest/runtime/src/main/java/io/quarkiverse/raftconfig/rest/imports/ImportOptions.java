@@ -1,0 +1,88 @@
+package io.quarkiverse.raftconfig.rest.imports;
+
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.name.LogLevel;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
+import io.quarkiverse.raftconfig.writes.Guards;
+import io.quarkiverse.raftconfig.writes.ImportSource;
+
+/**
+ * The parameters that only imports have.
+ *
+ * @param replaces whether to remove properties that the file does not have
+ * @param skipsRefused whether to leave out properties that can't be stored, and import the others
+ * @param prefix of the stored names that it may change; empty for all
+ * @param keepsSecrets whether to write only the secrets that the store lacks
+ * @param source null if the file has none
+ * @param keepsDrift whether to leave out what others have changed since the last import from the source
+ */
+record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile application, String prefix, boolean keepsSecrets,
+        boolean keepsLogLevels, @Nullable ImportSource source, boolean keepsDrift, Guards guards) {
+
+    private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
+    /** A URL with a user may have a token, which everybody could read in the history. */
+    private static final Pattern SOURCE = Pattern.compile("(?!.*://[^/]*@)[!-~]{1,200}");
+    private static final Pattern COMMIT = Pattern.compile("[!-~]{1,100}");
+    /** Leaves room for the mark of the source, and for the words of an exemption. */
+    private static final int COMMENT_LENGTH_MAX = 600;
+
+    static ImportOptions of(Call call, WriteRequest request) {
+        ApplicationFile application = ApplicationFile.ofImport(call);
+        String prefix = application.stored(call.prefix());
+        String drift = call.oneOf("drift", "reject", "keep", "overwrite");
+        ImportSource source = source(call, request, prefix);
+        if (source == null && drift != null) {
+            call.checks().addViolation("drift", "must be sent together with source");
+        }
+        Guards guards = new Guards(removalsMax(call), call.oneOf("unused", "reject") != null,
+                drift == null || drift.equals("reject") ? source : null);
+        return new ImportOptions("replace".equals(call.oneOf("mode", "merge", "replace")),
+                call.oneOf("skip", "refused") != null, application, prefix, call.oneOf("secrets", "missing") != null,
+                call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), guards);
+    }
+
+    private static @Nullable ImportSource source(Call call, WriteRequest request, String prefix) {
+        Checks checks = call.checks();
+        String name = checks.matching(SOURCE, "source", call.get("source"),
+                "must be 1 to 200 printable ASCII characters without spaces, and must not be a URL with a user or password");
+        String commit = checks.matching(COMMIT, "commit", call.get("commit"),
+                "must be 1 to 100 printable ASCII characters without spaces");
+        if (name == null) {
+            if (commit != null) {
+                checks.addViolation("commit", "must be sent together with source");
+            }
+            return null;
+        }
+        String comment = request.comment();
+        if (comment != null && !comment.isBlank()) {
+            checks.limited("comment", comment, COMMENT_LENGTH_MAX);
+        } else if (request.skipsTrial() || request.skipsApproval()) {
+            // Otherwise the mark would pass for a reason.
+            checks.addViolation("comment", "is required with trial=none and approval=none");
+        }
+        return new ImportSource(name, commit, prefix);
+    }
+
+    private static long removalsMax(Call call) {
+        String count = call.checks().matching(COUNT, "maxRemovals", call.get("maxRemovals"), "must be a number, such as 5");
+        return count != null && COUNT.matcher(count).matches() ? Long.parseLong(count) : Guards.NONE.removalsMax();
+    }
+
+    /** As for rights, the prefix ends where a segment does: a replace of {@code shop} must not remove {@code shopping.x}. */
+    boolean covers(String name) {
+        return Name.isBelow(prefix, name);
+    }
+
+    /** Whether {@code name} is left as it is, whatever the file has. */
+    boolean ignores(String name, NameRules names) {
+        return keepsLogLevels
+                && (LogLevel.category(name) != null || LogLevel.withQuotes(name) != null || names.isOfLogging(name));
+    }
+}

@@ -1,0 +1,281 @@
+package io.quarkiverse.raftconfig.rest.imports;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.files.FileFormat;
+import io.quarkiverse.raftconfig.rest.files.FileValues;
+import io.quarkiverse.raftconfig.rest.files.OtherContent;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.ETags;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.TextDecoder;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
+import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
+import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.Written;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+
+/**
+ * Exports properties to a file, and imports them. An import writes the differences in one transaction, and a list in the file
+ * replaces the whole list. An export has no values of secrets, and an import keeps secrets without a value in the file. So an
+ * exported file can be edited and imported again.
+ */
+public final class PropertyFiles {
+    private static final String[] FORMATS = { "properties", "yaml", "json" };
+
+    private final Responses responses;
+    private final WriteResponses writeResponses;
+    private final ConfigClient client;
+    private final NameRules names;
+    private final Shadows shadows;
+    private final PropertyUses uses;
+
+    public PropertyFiles(Responses responses, WriteResponses writeResponses, ConfigClient client, Shadows shadows,
+            PropertyUses uses) {
+        this.responses = responses;
+        this.writeResponses = writeResponses;
+        this.client = client;
+        this.names = client.validator().names();
+        this.shadows = shadows;
+        this.uses = uses;
+    }
+
+    /**
+     * One import.
+     *
+     * @param values of the file by name; null for names without a value, such as secrets in an export
+     */
+    record Import(WriteRequest request, SortedMap<String, @Nullable String> values, ImportOptions options) {
+    }
+
+    public Uni<ResponseBuilder> export(Call call) {
+        String named = call.oneOf("format", FORMATS);
+        ApplicationFile application = ApplicationFile.ofExport(call);
+        String prefix = application.stored(call.prefix());
+        Long revision = call.revision("revision");
+        Caller.of(call).requireReadBelow(prefix);
+        ReadOptions options = call.readOptions();
+        FileFormat format = named != null ? FileFormat.of(named)
+                : FileFormat.of(MediaTypes.accepted(call.headers(), MediaTypes.TEXT, MediaTypes.JSON, MediaTypes.YAML));
+        MediaTypes.accepted(call.headers(), format.type());
+        // With the parameter, each format has a URL of its own.
+        int representation = named == null ? format.representation() : 0;
+        return client.read(options).flatMap(state -> responses.large(call.context(),
+                () -> file(format, application, prefix, state.lastingAt(PropertyReads.at(revision, state).revision()),
+                        representation)));
+    }
+
+    private ResponseBuilder file(FileFormat format, ApplicationFile application, String prefix, ConfigTable table,
+            int representation) {
+        // A list can be stored in two forms, of which the newer counts. An import would make both equally new.
+        Set<String> former = shadows.inFormerForm(table.properties());
+        List<Property> properties = table.page(prefix, null, Integer.MAX_VALUE).stream()
+                .filter(it -> !former.contains(it.name())).map(application::inFile).toList();
+        byte[] text = format.write(properties, name -> Views.isSecret(table.properties().get(application.stored(name)), names))
+                .getBytes(StandardCharsets.UTF_8);
+        return Response.ok(text, format.type().withCharset("UTF-8")).header("ETag", ETags.of(table.revision(), representation));
+    }
+
+    public Uni<ResponseBuilder> importFile(Call call) {
+        MediaType type = MediaTypes.sent(call.headers(), MediaTypes.TEXT, MediaTypes.JSON, MediaTypes.YAML);
+        WriteRequest request = WriteRequest.of(call, WriteRequest.IMPORT);
+        request.rejectIfNoneMatch(call.checks());
+        if (request.idempotencyKey() != null && request.matchesAnyRevision()) {
+            // A repetition is recognized by its key and its revision.
+            call.checks().addViolation("ifMatch", "must be an ETag instead of * if there is an Idempotency-Key");
+        }
+        String named = call.oneOf("format", FORMATS);
+        ImportOptions options = ImportOptions.of(call, request);
+        Caller caller = Caller.of(call);
+        if (options.replaces()) {
+            caller.requireWriteBelow(options.prefix());
+        }
+        call.throwIfInvalid();
+        FileFormat format = named != null ? FileFormat.of(named) : FileFormat.of(type);
+        Charset declared = MediaTypes.charset(call.headers());
+        byte[] sent = call.body();
+        return Uni.createFrom().item(() -> TextDecoder.readFile(sent, declared, text -> {
+            if (named == null) {
+                format.rejectOthers(text);
+            }
+            return read(format, text, options);
+        })).runSubscriptionOn(Infrastructure.getDefaultWorkerPool()).flatMap(values -> {
+            Collection<String> written = Caller.withLists(values.keySet().stream().filter(options::covers).toList());
+            // The import is rejected only if it changes them, and can skip them.
+            written.removeIf(caller.rights()::needAdminFor);
+            caller.require(Right.WRITE, written);
+            return write(new Import(request, values, options));
+        });
+    }
+
+    /**
+     * The values by name. A file without any is rejected, unless it is <code>{}</code>: it can come from a mistyped file name
+     * or a failed export, and would remove all properties in mode replace.
+     */
+    private SortedMap<String, @Nullable String> read(FileFormat format, String text, ImportOptions options) {
+        OtherContent.rejectText(text, format);
+        FileValues file = format.read(text, client.validator().limits().importBytes());
+        String missing = options.application().missingProfile(file.byName().keySet());
+        if (missing != null) {
+            throw Problem.invalid("profile", "has " + missing + ", but the file has only other profiles. Check its spelling. "
+                    + "To import the values without a profile, give one property of the file this profile");
+        }
+        SortedMap<String, @Nullable String> inFile = new TreeMap<>(file.byName());
+        inFile.keySet().removeIf(it -> options.ignores(it, names));
+        SortedMap<String, @Nullable String> values = options.application().stored(inFile, names::isSecret);
+        boolean hasProperties = values.entrySet().stream().anyMatch(it -> it.getValue() != null || names.isSecret(it.getKey()));
+        if (values.isEmpty() && !inFile.isEmpty()) {
+            throw Problem.invalid("body", "has only properties for other profiles than "
+                    + String.join(",", options.application().profiles()) + ". Check the parameter profile");
+        } else if (!hasProperties && !file.isEmptyOnPurpose()) {
+            throw Problem.invalid("body", (text.isEmpty() ? "is empty" : "has no properties with a value")
+                    + ". Check the file name: curl may send an empty body if the file does not exist. To import an empty file on "
+                    + "purpose, send {} as JSON or YAML");
+        }
+        OtherContent.rejectValues(inFile, text, format, options.replaces());
+        if (options.replaces() && file.isOnlyForProfiles() && !options.prefix().startsWith("%")) {
+            throw Problem.invalid("body", "is only for some profiles of Spring, so mode=replace would remove the properties of "
+                    + "all others. Import it with mode=merge, or with a prefix such as %dev.");
+        }
+        return values;
+    }
+
+    /**
+     * Computes the changes from the current state, and writes them only if the state is still the same. Otherwise an import
+     * with {@code If-Match: *} is computed again. It can't be made twice, because an attempt that fails with
+     * {@link RevisionMismatch} has changed nothing.
+     */
+    private Uni<ResponseBuilder> write(Import file) {
+        WriteRequest request = file.request();
+        Uni<ResponseBuilder> attempt = Uni.createFrom()
+                .deferred(() -> client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())))
+                .emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(state -> write(file, request, state));
+        return !request.matchesAnyRevision() || request.trial() != null ? attempt
+                : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timeout().isOver())
+                        .onFailure(RevisionMismatch.class)
+                        .transform(mismatch -> new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS,
+                                "Nothing was imported, because other writes kept changing the store. Retry later, or with a longer "
+                                        + "timeout"));
+    }
+
+    private Uni<ResponseBuilder> write(Import file, WriteRequest request, VisibleState state) {
+        long seen = request.matchedRevision();
+        if (seen > state.revision()) {
+            throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
+        }
+        if (seen >= 0 && !state.reaches(seen)) {
+            return repeated(file, request, state);
+        }
+        return draft(file, state, seen < 0 ? state.revision() : seen, Map.of()).flatMap(this::write);
+    }
+
+    /**
+     * With {@code skip=refused}, the file of an application also loses what that application rejects. That can break other
+     * properties, so it is asked until it accepts the rest.
+     *
+     * @param rejected the reasons so far, by name
+     */
+    private Uni<ImportDraft> draft(Import file, VisibleState state, long revision, Map<String, String> rejected) {
+        WriteRequest request = file.request();
+        ImportDraft draft = request.caller().auditRejection(
+                "import " + PropertyName.shortened(file.values().keySet(), name -> name), request.isDryRun(),
+                () -> ImportDraft.of(file, state, revision, client, uses, rejected));
+        if (!file.options().skipsRefused() || file.options().application().application() == null) {
+            return Uni.createFrom().item(draft);
+        }
+        return client.writer().problemsOfOtherApplications(draft.write()).flatMap(problems -> {
+            Map<String, String> more = draft.found().causesOf(problems);
+            more.putAll(rejected);
+            return more.size() == rejected.size() ? Uni.createFrom().item(draft) : draft(file, state, revision, more);
+        });
+    }
+
+    private Uni<ResponseBuilder> write(ImportDraft draft) {
+        Import file = draft.file();
+        FileChanges found = draft.found();
+        return client.write(draft.write().with(Write.Option.AFTER_READ))
+                .onFailure(it -> it instanceof Refused && !file.options().skipsRefused()
+                        && found.withoutHalves(client, uses).changes().size() < found.changes().size())
+                .transform(refused -> Problem.notImported(false, ((Refused) refused).violations()))
+                .flatMap(written -> response(written, draft));
+    }
+
+    /**
+     * Handles an import whose base revision is no longer in the history. It can only succeed as the repetition of an import
+     * that the next revision has made with the same key.
+     */
+    private Uni<ResponseBuilder> repeated(Import file, WriteRequest request, VisibleState state) {
+        long done = request.matchedRevision() + 1;
+        if (!client.writer().hasMadeNextRevision(
+                request.write(Write.Kind.IMPORT, request.transaction(null, List.of()).expecting(request.matchedRevision())))) {
+            throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
+        }
+        ImportDraft draft = ImportDraft.ofWholeFile(file, new ConfigTable(done, Collections.emptyNavigableMap()),
+                client.validator());
+        if (!request.skipsApproval() && draft.found().changes().stream().anyMatch(it -> names.needsApproval(it.name()))) {
+            // It was only proposed.
+            throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
+        }
+        return writeResponses.response(request, 200, done, draft.addTo(Json.object().put("revision", done)));
+    }
+
+    private Uni<ResponseBuilder> response(Written written, ImportDraft draft) {
+        WriteRequest request = draft.file().request();
+        if (written.proposal() != null) {
+            return writeResponses.proposed(request, written, draft.addTo(Json.object()));
+        }
+        Outcome.Applied outcome = written.applied();
+        ObjectNode view = draft.addTo(Json.object().put("revision", outcome.revision()));
+        if (outcome.tellsAll()) {
+            Set<String> confirmed = draft.confirmed().stream().map(Change::name).collect(Collectors.toSet());
+            if (request.isDryRun() && !request.skipsApproval()
+                    && outcome.results().stream().anyMatch(it -> names.needsApproval(it.name()))) {
+                view.put("needsApproval", true);
+            }
+            writeResponses.addChanges(view, outcome.results().stream().filter(it -> !confirmed.contains(it.name()))
+                    .map(it -> new PropertyChange(it.name(), draft.before().get(it.name()).orElse(null), it.property()))
+                    .toList(), written.verdicts());
+        }
+        return writeResponses.response(request, written, 200, outcome.revision(), view);
+    }
+}

@@ -1,0 +1,138 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Verdicts;
+import io.quarkiverse.raftconfig.cluster.usage.Usage;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+
+/**
+ * Shows which applications use a property, and when.
+ *
+ * @param build of the application on this node
+ */
+public record EffectViews(Usages usages, ApplicationChecks values, Build build) {
+
+    /** Stands for the new value of a secret. Otherwise a dry run would show whether a guessed value is correct. */
+    private static final String UNKNOWN = "\0unknown";
+    /** The usage that says most about a change comes first. */
+    private static final Comparator<Usage> SOONEST = Comparator.comparing((Usage usage) -> !usage.isUsed())
+            .thenComparing(usage -> usage.shadowedBy() != null).thenComparing(Usage::effect)
+            .thenComparing(usage -> usage.didYouMean() == null && usage.ignoredBy().isEmpty());
+
+    public static ObjectNode add(ObjectNode view, Usage usage, boolean isOfInactiveProfile) {
+        view.put("effect", usage.effect().toString());
+        if (isOfInactiveProfile) {
+            view.put("inactiveProfile", true);
+        }
+        addIfAny(view, "ignoredBy", usage.ignoredBy());
+        if (usage.didYouMean() != null) {
+            view.put("didYouMean", usage.didYouMean());
+        }
+        addIfAny(view, "keptBy", usage.keptBy());
+        Usage.Shadow shadow = usage.shadowedBy();
+        if (shadow != null) {
+            Views.addShadow(view, new Shadows.Winner(shadow.name(), shadow.source(), shadow.ordinal()));
+        }
+        return view;
+    }
+
+    public static void addIfAny(ObjectNode view, String field, List<String> texts) {
+        if (!texts.isEmpty()) {
+            texts.forEach(view.putArray(field)::add);
+        }
+    }
+
+    /** @param written the properties of one write or dry run, by name; null for a removal */
+    OfWrite of(Map<String, @Nullable Property> written, Verdicts verdicts) {
+        return new OfWrite(written, verdicts);
+    }
+
+    /** The effects of the changes of one write. They are the same for its dry run. Not thread-safe. */
+    final class OfWrite {
+        private final Map<String, @Nullable Property> written;
+        private final Verdicts verdicts;
+        private @Nullable HypotheticalState after;
+
+        private OfWrite(Map<String, @Nullable Property> written, Verdicts verdicts) {
+            this.written = written;
+            this.verdicts = verdicts;
+        }
+
+        /**
+         * Adds the usage by the application on this node. If that does not use the name, adds the soonest usage by another.
+         *
+         * @param winner as in {@code Usages.of}
+         */
+        public void add(ObjectNode view, String name, Shadows.@Nullable Winner winner) {
+            SortedMap<Build, Usage> all = new TreeMap<>();
+            verdicts.findings(name).forEach((other, finding) -> all.put(other, finding.usage()));
+            Usage here = values.isOfAnotherApplication(name) ? Usage.UNUSED : usages.of(name, this::after, winner);
+            Usage elsewhere = all.values().stream().min(SOONEST).orElse(here);
+            if (usages.uses().isOfInactiveProfile(name)) {
+                EffectViews.add(view, elsewhere, all.isEmpty() && verdicts.withProfileOf(name).isEmpty());
+            } else {
+                boolean isOnlyElsewhere = !here.isUsed()
+                        && (elsewhere.isUsed() || (here.equals(Usage.UNUSED) && elsewhere.shadowedBy() == null));
+                EffectViews.add(view, isOnlyElsewhere ? elsewhere : here, false);
+                all.put(build, here);
+            }
+            if (verdicts.byBuild() != null) {
+                addUsers(view.putArray("usedBy"), all);
+            }
+        }
+
+        /** What the application on this node would get for {@code property} after the write. */
+        Shadows.Winner winner(Property property) {
+            return usages.shadows().winnerIn(after(), property, Name.of(property.name()).withoutProfile());
+        }
+
+        /** Most writes never need it. */
+        private HypotheticalState after() {
+            if (after == null) {
+                List<Change> changes = new ArrayList<>();
+                written.forEach((name, property) -> changes.add(new Change(name,
+                        property == null ? null : usages.names().isSecret(name) ? UNKNOWN : property.value(),
+                        Expectation.none())));
+                after = usages.oldValues().after(changes);
+            }
+            return after;
+        }
+    }
+
+    /** One entry for each application, or for each of its builds if they differ. */
+    private static void addUsers(ArrayNode users, SortedMap<Build, Usage> all) {
+        Map<String, Set<Usage>> byApplication = new HashMap<>();
+        all.forEach((build, usage) -> byApplication.computeIfAbsent(build.application(), it -> new HashSet<>()).add(usage));
+        Set<String> listed = new HashSet<>();
+        all.forEach((build, usage) -> {
+            boolean buildsDiffer = byApplication.getOrDefault(build.application(), Set.of()).size() > 1;
+            if (usage.isUsed() && (buildsDiffer || listed.add(build.application()))) {
+                ObjectNode user = users.addObject().put("application", build.application());
+                add(buildsDiffer ? user.put("build", build.id()) : user, usage, false);
+            }
+        });
+    }
+}

@@ -1,0 +1,211 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Cursor;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+
+/** Reads the history: who changed what, when and why, and how two revisions differ. */
+public final class HistoryReads {
+    private final Responses responses;
+    private final ConfigClient client;
+    private final Node node;
+    private final NameRules names;
+
+    public HistoryReads(Responses responses, ConfigClient client, Node node) {
+        this.node = node;
+        this.responses = responses;
+        this.client = client;
+        this.names = client.validator().names();
+    }
+
+    public Uni<ResponseBuilder> ofProperty(Call call, String name) {
+        Caller.of(call).requireRead(name);
+        call.checks().name("name", name);
+        int limit = call.limit();
+        Cursor cursor = call.cursor();
+        return client.read(call.readOptions()).map(state -> {
+            List<Revision> revisions = state.historyOf(name);
+            PlannedChange planned = state.planOf(name);
+            Optional<Proposal> proposal = state.proposals().stream().filter(it -> it.names().contains(name)).findFirst();
+            if (revisions.isEmpty() && state.find(name) == null && planned == null && proposal.isEmpty()) {
+                throw Problem.notFound("There is no property " + name + ", and the history has none");
+            }
+            ObjectNode view = Json.object().put("name", name);
+            fill(view, state, before(cursor, revisions.stream()).map(it -> new Entry(it, List.of(), null)), limit,
+                    it -> withMaker(Views.propertyRevision(it.revision, names), it.revision, state));
+            if (planned != null) {
+                view.set("planned", Views.planned(planned, names));
+            }
+            proposal.ifPresent(it -> view.put("proposal", it.revision()));
+            return Responses.ok(view);
+        });
+    }
+
+    public Uni<ResponseBuilder> revisions(Call call) {
+        String prefix = call.prefix();
+        int limit = call.limit();
+        Cursor cursor = call.cursor();
+        Caller.of(call).requireReadBelow(prefix);
+        String by = Objects.requireNonNullElse(call.get("by"), "").toLowerCase(Locale.ROOT);
+        Instant since = time(call, "since", Instant.MIN);
+        Instant until = time(call, "until", Instant.MAX);
+        return client.read(call.readOptions()).map(state -> {
+            ObjectNode view = Json.object();
+            Stream<Entry> revisions = before(cursor, state.newestFirst())
+                    .filter(it -> it.by().toLowerCase(Locale.ROOT).contains(by))
+                    .filter(it -> !it.at().isBefore(since) && it.at().isBefore(until))
+                    .map(it -> Entry.of(it, prefix, state))
+                    .filter(it -> prefix.isEmpty() || !it.revision.changes().isEmpty() || !it.plans.isEmpty());
+            fill(view, state, revisions, limit, entry -> view(entry, state));
+            return Responses.ok(view);
+        });
+    }
+
+    private static Instant time(Call call, String name, Instant otherwise) {
+        String text = call.get(name);
+        Instant time = text == null ? null : call.checks().time(name, text, "");
+        return time == null ? otherwise : time;
+    }
+
+    public Uni<ResponseBuilder> revision(Call call, String number) {
+        Caller.of(call).requireReadBelow("");
+        Long revision = call.checks().revision("revision", number);
+        return client.read(call.readOptions()).map(state -> {
+            Revision found = state.findRevision(Objects.requireNonNull(revision));
+            if (found == null) {
+                throw noSuchRevision(revision, state);
+            }
+            return Responses.ok(view(Entry.of(found, "", state), state));
+        });
+    }
+
+    public Uni<ResponseBuilder> diff(Call call) {
+        String prefix = call.prefix();
+        Caller.of(call).requireReadBelow(prefix);
+        Long first = call.revision("from");
+        Long second = call.revision("to");
+        if (call.get("from") == null) {
+            call.checks().addViolation("from", "is required: the first revision");
+        }
+        return client.read(call.readOptions()).flatMap(state -> {
+            long from = Objects.requireNonNull(first);
+            long to = second == null ? state.revision() : second;
+            if (Math.max(from, to) > state.revision()) {
+                throw noSuchRevision(Math.max(from, to), state);
+            }
+            List<PropertyChange> changes = state.diff(from, to, prefix, names::isSecret);
+            return Views.sizeBytes(changes, names) > Views.PAGE_BYTES
+                    ? responses.large(call.context(), () -> difference(from, to, changes))
+                    : Uni.createFrom().item(difference(from, to, changes));
+        });
+    }
+
+    private ResponseBuilder difference(long from, long to, List<PropertyChange> changes) {
+        ObjectNode view = Json.object().put("from", from).put("to", to);
+        ArrayNode list = view.putArray("changes");
+        changes.forEach(it -> list.add(Views.change(it, names)));
+        return Responses.ok(view);
+    }
+
+    static Problem noSuchRevision(long revision, VisibleState state) {
+        return Problem.notFound(revision == 0 ? "Revision 0 is the empty store, and has no changes"
+                : "There is no revision " + revision + " yet. The newest is " + state.revision());
+    }
+
+    /**
+     * Adds one page of revisions. If the oldest revisions are dropped between two requests, they are missing from the last
+     * page.
+     */
+    private void fill(ObjectNode view, VisibleState state, Stream<Entry> newestFirst, int limit,
+            Function<Entry, ObjectNode> each) {
+        view.put("revision", state.revision()).put("oldestRevision", state.oldestRevision());
+        ArrayNode list = view.putArray("revisions");
+        Cluster cluster = node.cluster();
+        long bytes = 0;
+        for (Entry entry : newestFirst.limit(limit + 1).toList()) {
+            if (list.size() == limit || bytes > Views.PAGE_BYTES) {
+                long last = list.get(list.size() - 1).get("revision").longValue();
+                view.put("next", new Cursor(last, "").toString());
+                return;
+            }
+            list.add(each.apply(entry));
+            // Not a field of the revision, which is the same on all nodes.
+            if (cluster != null && cluster.wasTried(entry.revision)) {
+                view.withArray("tried").add(entry.revision.revision());
+            }
+            bytes += entry.proposal == null ? 0 : entry.proposal.names().stream().mapToLong(String::length).sum();
+            bytes += Views.sizeBytes(entry.revision.changes(), names)
+                    + entry.plans.stream().mapToLong(it -> Views.sizeBytes(it.plan(), names)).sum();
+        }
+    }
+
+    /** In lists of revisions, the cursor has only the last revision of the previous page. */
+    private static Stream<Revision> before(@Nullable Cursor cursor, Stream<Revision> newestFirst) {
+        return newestFirst.filter(it -> cursor == null || it.revision() < cursor.revision());
+    }
+
+    private static ObjectNode withMaker(ObjectNode view, Revision revision, VisibleState state) {
+        return state.isByLeader(revision.revision()) ? view.put("byLeader", true) : view;
+    }
+
+    private ObjectNode view(Entry entry, VisibleState state) {
+        ObjectNode view = withMaker(Views.revision(entry.revision, names), entry.revision, state);
+        Proposal proposal = entry.proposal;
+        if (proposal != null) {
+            String event = proposal.revision() == entry.revision.revision() ? "proposed"
+                    : Proposals.outcome(entry.revision).orElse("removed");
+            ArrayNode list = view.putObject("proposal").put("revision", proposal.revision()).put("by", proposal.by())
+                    .put("event", event).putArray("names");
+            proposal.names().stream().distinct().forEach(list::add);
+        }
+        if (!entry.plans.isEmpty()) {
+            ArrayNode list = view.putArray("plans");
+            entry.plans.forEach(it -> list.add(Views.event(it, names)));
+        }
+        return view;
+    }
+
+    /** A revision, what it has done to plans, and the proposal that it has made or ended. */
+    private record Entry(Revision revision, List<PlanEvent> plans, @Nullable Proposal proposal) {
+        /** Only what concerns names with this prefix. */
+        static Entry of(Revision whole, String prefix, VisibleState state) {
+            List<PropertyChange> changes = whole.changes().stream().filter(it -> it.name().startsWith(prefix)).toList();
+            Proposal made = state.proposalMadeAt(whole.revision());
+            Proposal proposal = made == null ? state.proposalEndedAt(whole.revision()) : made;
+            boolean isBelow = proposal != null && proposal.names().stream().allMatch(name -> name.startsWith(prefix));
+            return new Entry(new Revision(whole.revision(), whole.by(), whole.at(), whole.comment(), changes), state
+                    .planEvents(whole.revision()).stream().filter(it -> it.plan().name().startsWith(prefix)).toList(),
+                    isBelow ? proposal : null);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.util.List;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+
+/** Shows what is planned and what was dropped, and cancels plans. */
+public final class PlanOperations {
+    /** How many dropped plans are shown. */
+    private static final int DROPPED_MAX = 100;
+
+    private final ConfigClient client;
+    private final WriteResponses writeResponses;
+    private final NameRules names;
+
+    public PlanOperations(WriteResponses writeResponses, ConfigClient client) {
+        this.client = client;
+        this.writeResponses = writeResponses;
+        this.names = client.validator().names();
+    }
+
+    public Uni<ResponseBuilder> list(Call call) {
+        String prefix = call.prefix();
+        Caller.of(call).requireReadBelow(prefix);
+        return client.read(call.readOptions()).map(state -> {
+            ObjectNode view = Json.object().put("revision", state.revision());
+            ArrayNode list = view.putArray("plans");
+            state.plans().stream().filter(it -> it.name().startsWith(prefix))
+                    .forEach(it -> list.add(Views.planned(it, names)));
+            ArrayNode dropped = view.putArray("dropped");
+            state.droppedPlans().stream().filter(it -> it.plan().name().startsWith(prefix)).limit(DROPPED_MAX)
+                    .forEach(it -> dropped.add(Views.dropped(it, names)));
+            return Responses.ok(view);
+        });
+    }
+
+    public Uni<ResponseBuilder> cancel(Call call, String name) {
+        Caller.of(call).requireWrite(name);
+        call.checks().name("name", name);
+        WriteRequest request = WriteRequest.of(call, "dryRun", "approval", "comment");
+        call.throwIfInvalid();
+        // Only a request that may become a proposal uses its key.
+        String key = names.needsApproval(name) ? request.idempotencyKey() : null;
+        Transaction cancel = new Transaction(request.caller().name(), request.comment(), key, List.of());
+        return client.write(request.write(Write.Kind.CANCEL, cancel).about(new Target.PlanOfProperty(name)))
+                .flatMap(written -> {
+                    if (written.proposal() != null) {
+                        return writeResponses.proposed(request, written, Json.object());
+                    }
+                    ObjectNode view = Views.planned(written.cancelled().get(0), names);
+                    return Uni.createFrom().item(Responses.ok(request.isDryRun() ? view.put("dryRun", true) : view));
+                });
+    }
+}

@@ -1,0 +1,136 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+import jakarta.ws.rs.core.UriBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Cursor;
+import io.quarkiverse.raftconfig.rest.http.ETags;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+
+/** Reads properties: a list in pages, or one by name. */
+public final class PropertyReads {
+    private final ConfigClient client;
+    private final NameRules names;
+
+    public PropertyReads(ConfigClient client) {
+        this.client = client;
+        this.names = client.validator().names();
+    }
+
+    public Uni<ResponseBuilder> list(Call call) {
+        String prefix = call.prefix();
+        int limit = call.limit();
+        Cursor cursor = call.cursor();
+        Long revision = call.revision("revision");
+        Caller.of(call).requireReadBelow(prefix);
+        ReadOptions options = call.readOptions();
+        // The cursor may be from another node, and this one may not have its revision yet.
+        Uni<ConfigTable> table = cursor == null ? client.read(options).map(state -> at(revision, state))
+                : client.read(ReadOptions.LOCAL.withMinRevision(cursor.revision()).withTimeout(options.timeout()))
+                        .map(state -> state.at(cursor.revision()));
+        return table.map(it -> page(call, prefix, limit, cursor, it));
+    }
+
+    public Uni<ResponseBuilder> get(Call call, String name) {
+        Caller.of(call).requireRead(name);
+        MediaType type = MediaTypes.accepted(call.headers(), MediaTypes.JSON, MediaTypes.TEXT);
+        call.checks().name("name", name);
+        Long revision = call.revision("revision");
+        return client.read(call.readOptions()).map(state -> found(name, at(revision, state), type, call.headers()));
+    }
+
+    /** @param named null for the newest revision */
+    public static ConfigTable at(@Nullable Long named, VisibleState state) {
+        long revision = named == null ? state.revision() : named;
+        if (revision > state.revision()) {
+            throw HistoryReads.noSuchRevision(revision, state);
+        }
+        return state.at(revision);
+    }
+
+    private ResponseBuilder page(Call call, String prefix, int limit, @Nullable Cursor cursor, ConfigTable table) {
+        String etag = ETags.of(table.revision());
+        if (ETags.name(call.headers().getRequestHeader("If-None-Match"), table.revision(), 0)) {
+            return Response.notModified().header("ETag", etag);
+        }
+
+        List<Property> properties = table.page(prefix, cursor == null ? null : cursor.after(), limit + 1);
+        ObjectNode view = Json.object().put("revision", table.revision());
+        ArrayNode list = view.putArray("properties");
+        // What is planned is shown with its property.
+        Map<String, PlannedChange> plans = new HashMap<>();
+        client.state().plans().forEach(it -> plans.put(it.name(), it));
+        Map<String, Long> proposals = new HashMap<>();
+        client.state().proposals()
+                .forEach(proposal -> proposal.names().forEach(it -> proposals.putIfAbsent(it, proposal.revision())));
+        long bytes = 0;
+        for (Property property : properties) {
+            if (list.size() == limit || bytes > Views.PAGE_BYTES) {
+                break;
+            }
+            ObjectNode one = Views.property(property, names);
+            Long proposal = proposals.get(property.name());
+            if (proposal != null) {
+                one.put("proposal", proposal);
+            }
+            PlannedChange planned = plans.get(property.name());
+            list.add(planned == null ? one : one.set("planned", Views.planned(planned, names)));
+            bytes += Views.sizeBytes(property, names);
+        }
+        ResponseBuilder response = Response.ok().type(MediaTypes.JSON).header("ETag", etag);
+        if (properties.size() > list.size()) {
+            String next = new Cursor(table.revision(), properties.get(list.size() - 1).name()).toString();
+            view.put("next", next);
+            response.header("Link", link(call, prefix, limit, next));
+        }
+        return response.entity(Json.bytes(view));
+    }
+
+    /** The header {@code Link}, for the next page. */
+    public static String link(Call call, String prefix, int limit, String next) {
+        UriBuilder link = UriBuilder.fromPath(call.path()).queryParam("limit", limit).queryParam("after", next);
+        return "<" + (prefix.isEmpty() ? link.build() : link.queryParam("prefix", "{prefix}").build(prefix))
+                + ">; rel=\"next\"";
+    }
+
+    private ResponseBuilder found(String name, ConfigTable table, MediaType type, HttpHeaders headers) {
+        Property property = table.get(name)
+                .orElseThrow(() -> Problem.notFound("There is no property " + name));
+        int representation = type.equals(MediaTypes.JSON) ? 0 : 1;
+        String etag = ETags.of(property.revision(), representation);
+        if (ETags.name(headers.getRequestHeader("If-None-Match"), property.revision(), representation)) {
+            return Response.notModified().header("ETag", etag);
+        } else if (type.equals(MediaTypes.JSON)) {
+            return Responses.ok(Views.property(property, names)).header("ETag", etag);
+        } else if (Views.isSecret(property, names)) {
+            throw Problem.notAcceptable("application/json, without the value: " + name + " is secret");
+        }
+        return Response.ok(property.value(), "text/plain;charset=UTF-8").header("ETag", etag);
+    }
+}

@@ -1,0 +1,162 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.TextDecoder;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.Written;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+
+/** Writes properties: one by name, several, or depending on conditions. */
+public final class PropertyWrites {
+    private final ConfigClient client;
+    private final WriteResponses writeResponses;
+
+    public PropertyWrites(ConfigClient client, WriteResponses writeResponses) {
+        this.client = client;
+        this.writeResponses = writeResponses;
+    }
+
+    public Uni<ResponseBuilder> rehearse() {
+        WriteRequest request = WriteRequest.rehearsal();
+        return write(request, request.transaction(null, List.of(new Change("rehearsal", "1", expectation(request)))),
+                written -> written(written, request));
+    }
+
+    public Uni<ResponseBuilder> put(Call call, String name) {
+        Caller.of(call).requireWrite(name);
+        boolean isText = MediaTypes.sent(call.headers(), MediaTypes.JSON, MediaTypes.TEXT).equals(MediaTypes.TEXT);
+        Checks checks = call.checks();
+        checks.name("name", name);
+        WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE);
+        ObjectNode body = isText
+                ? Json.object().put("value", TextDecoder.decode(call.body(), MediaTypes.charset(call.headers())))
+                : Json.readObject(call.body());
+        checks.knownFields(body, "", "comment", "value");
+        String value = checks.text(body.get("value"), "value");
+        if (value == null) {
+            checks.addViolation("value", "is required, and must not be null");
+        }
+        String comment = checks.comment(body);
+        call.throwIfInvalid();
+        Change change = new Change(name, value, expectation(request));
+        return write(request, transaction(request, comment, List.of(change)), written -> written(written, request));
+    }
+
+    public Uni<ResponseBuilder> delete(Call call, String name) {
+        Caller.of(call).requireWrite(name);
+        call.checks().name("name", name);
+        WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE);
+        call.throwIfInvalid();
+        return write(request, transaction(request, null, List.of(new Change(name, null, expectation(request)))),
+                written -> removed(written, request));
+    }
+
+    public Uni<ResponseBuilder> patch(Call call) {
+        MediaTypes.sent(call.headers(), MediaTypes.MERGE_PATCH);
+        WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE);
+        request.rejectIfNoneMatch(call.checks());
+        ObjectNode body = Json.readObject(call.body());
+        Caller.of(call).require(Right.WRITE, body.properties().stream().map(Map.Entry::getKey).toList());
+        List<Change> changes = changes(body, call.checks());
+        call.throwIfInvalid();
+        return write(request, transaction(request, null, changes).expecting(request.matchedRevision()),
+                written -> writeResponses.changed(request, written, Json.object()));
+    }
+
+    /** Makes one of two lists of changes, depending on conditions. */
+    public Uni<ResponseBuilder> transact(Call call) {
+        ObjectNode json = call.json();
+        WriteRequest request = WriteRequest.of(call, WriteRequest.TRIABLE);
+        request.rejectIfNoneMatch(call.checks());
+        TransactionBody body = TransactionBody.of(json, call.checks());
+        Caller.of(call).require(Right.READ, body.compare().stream().map(Compare::name).toList());
+        Caller.of(call).require(Right.WRITE,
+                Stream.concat(body.success().stream(), body.failure().stream()).map(Change::name).toList());
+        call.throwIfInvalid();
+        Transaction transaction = transaction(request, body.comment(), body.success())
+                .comparing(body.compare(), body.failure()).expecting(request.matchedRevision());
+        return write(request, transaction, written -> writeResponses.changed(request, written,
+                Json.object().put("succeeded", written.applied().succeeded())));
+    }
+
+    private static Expectation expectation(WriteRequest request) {
+        if (request.isForNew()) {
+            return Expectation.absent();
+        } else if (request.ifMatch() == null) {
+            return Expectation.none();
+        }
+        long revision = request.matchedRevision();
+        // Revision 0 must not match any property, and no property has the largest possible revision.
+        return revision < 0 ? Expectation.present() : Expectation.revision(revision == 0 ? Long.MAX_VALUE : revision);
+    }
+
+    private static List<Change> changes(ObjectNode body, Checks checks) {
+        List<Change> changes = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> field : body.properties()) {
+            JsonNode value = field.getValue();
+            checks.name(Checks.printable(field.getKey()), field.getKey());
+            if (!value.isTextual() && !value.isNull()) {
+                checks.addViolation(Checks.printable(field.getKey()), "must be a string, in quotes, or null to remove it");
+            }
+            changes.add(new Change(field.getKey(), value.textValue(), Expectation.none()));
+        }
+        return changes;
+    }
+
+    /** @param comment in the body */
+    private static Transaction transaction(WriteRequest request, @Nullable String comment, List<Change> changes) {
+        return request.transaction(request.commentOr(comment), changes);
+    }
+
+    /** @param response unless the write waits for an approval */
+    private Uni<ResponseBuilder> write(WriteRequest request, Transaction transaction,
+            Function<Written, Uni<ResponseBuilder>> response) {
+        return client.write(request.write(Write.Kind.CHANGE, transaction)).flatMap(written -> written.proposal() == null
+                ? response.apply(written)
+                : writeResponses.proposed(request, written, Json.object()));
+    }
+
+    private Uni<ResponseBuilder> written(Written written, WriteRequest request) {
+        Outcome.Applied outcome = written.applied();
+        Outcome.Result result = outcome.results().get(0);
+        return writeResponses.response(request, written, result.existed() ? 200 : 201, outcome.revision(),
+                writeResponses.result(request, written));
+    }
+
+    private Uni<ResponseBuilder> removed(Written written, WriteRequest request) {
+        Outcome.Applied outcome = written.applied();
+        Outcome.Result result = outcome.results().get(0);
+        if (!result.existed()) {
+            throw Problem.notFound("There is no property " + result.name());
+        }
+        // A removed property has no ETag.
+        return writeResponses
+                .response(request, written, 200, outcome.revision(), writeResponses.result(request, written))
+                .map(response -> response.header("ETag", null));
+    }
+}

@@ -1,0 +1,206 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.Timeout;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.writes.Audit;
+import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+
+/** Shows the changes that wait for approval. Lets a second person approve them, and everybody concerned end them. */
+public final class Proposals {
+    /** How many ended proposals are shown. */
+    private static final int ENDED_MAX = 20;
+    /** How the comments of revisions begin that end a proposal. */
+    private static final String APPROVED = "proposed by ";
+    private static final String REJECTED = "rejected";
+    private static final String WITHDRAWN = "withdrawn";
+
+    private final Responses responses;
+    private final WriteResponses writeResponses;
+    private final ConfigClient client;
+    private final Node node;
+    private final NameRules names;
+
+    public Proposals(Responses responses, WriteResponses writeResponses, ConfigClient client, Node node) {
+        this.node = node;
+        this.responses = responses;
+        this.writeResponses = writeResponses;
+        this.client = client;
+        this.names = client.validator().names();
+    }
+
+    public Uni<ResponseBuilder> list(Call call) {
+        Rights rights = Caller.of(call).rights();
+        return client.read(call.readOptions()).flatMap(state -> responses.large(call.context(), () -> {
+            ObjectNode view = Json.object().put("revision", state.revision());
+            ArrayNode list = view.putArray("proposals");
+            state.proposals().stream().filter(it -> isReadable(it, rights))
+                    .forEach(it -> list.add(withFailedTrial(Views.proposal(it, state, names), it.revision())));
+            ArrayNode ended = view.putArray("ended");
+            state.endedProposals().filter(it -> isReadable(it.proposal(), rights)).map(Proposals::ended)
+                    .flatMap(Optional::stream).limit(ENDED_MAX).forEach(ended::add);
+            return Responses.ok(view);
+        }));
+    }
+
+    private static Optional<ObjectNode> ended(Proposal.Ended ended) {
+        return outcome(ended.end()).map(outcome -> Views.ended(ended, outcome));
+    }
+
+    /** What {@code end} has done to a proposal. Empty if it was neither approved, rejected nor withdrawn, but rolled back. */
+    static Optional<String> outcome(Revision end) {
+        String comment = Objects.requireNonNullElse(end.comment(), "");
+        return Stream.of(APPROVED, REJECTED, WITHDRAWN).filter(comment::startsWith).findFirst()
+                .map(it -> it.equals(APPROVED) ? "approved" : it);
+    }
+
+    private ObjectNode withFailedTrial(ObjectNode view, long proposal) {
+        Cluster cluster = node.cluster();
+        ConductedTrial.Failure failed = cluster == null ? null : cluster.failedTrial(proposal);
+        if (failed != null) {
+            view.putObject("failedTrial").put("at", failed.at().toString()).put("reason", failed.reason());
+        }
+        return view;
+    }
+
+    /** The body has nothing, or a JSON object without fields. */
+    public Uni<ResponseBuilder> approve(Call call, String revision) {
+        boolean sendsEvents = call.wantsEvents(true);
+        Checks checks = call.checks();
+        if (call.body().length > 0) {
+            checks.knownFields(call.json(), "");
+        }
+        Long named = checks.revision("revision", revision);
+        WriteRequest request = WriteRequest.of(call, "dryRun", "await");
+        request.rejectIfNoneMatch(checks);
+        String leaveOut = call.get("leaveOut");
+        boolean acceptsUnjudged = call.oneOf("unjudged", "accept") != null;
+        call.throwIfInvalid();
+        Caller caller = Caller.of(call);
+        if (leaveOut != null) {
+            caller.requireAdmin("a trial that leaves out applications");
+        }
+        long number = Objects.requireNonNull(named);
+        return client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())).flatMap(state -> {
+            Proposal proposal = approvable(number, caller, state);
+            Transaction approval = request.transaction(comment(proposal), List.of())
+                    .expecting(request.matchedRevision());
+            String lasts = proposal.options().trial();
+            TrialReport trial = lasts == null ? null
+                    : new TrialReport(Objects.requireNonNull(Timeout.duration(lasts)), leaveOut, acceptsUnjudged,
+                            call.context(), sendsEvents);
+            // Durations begin with the approval, or after its trial.
+            WriteRequest whole = request.with(trial,
+                    ScheduleParameters.read(proposal.options().begins(), proposal.options().ends(), new Checks()));
+            return client
+                    .write(whole.write(Write.Kind.APPROVAL, approval).about(new Target.OpenProposal(number))
+                            .with(Write.Option.AFTER_READ))
+                    .flatMap(written -> writeResponses.changed(whole, written, Json.object()));
+        }).onFailure(RevisionMismatch.class).transform(mismatch -> Problem.mismatch(mismatch,
+                "Proposal " + number + " can't be approved any more: it has ended, or one of its properties was written since. "
+                        + "GET /proposals lists those that are open"));
+    }
+
+    /** The proposal that the caller may approve. After its end, this only matters for a repeated request. */
+    private Proposal approvable(long revision, Caller caller, VisibleState state) {
+        Proposal proposal = state.proposal(revision);
+        Proposal made = proposal == null ? state.proposalMadeAt(revision) : proposal;
+        if (made == null) {
+            throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
+        }
+        requireWrite(caller, made);
+        if (!caller.rights().approve()) {
+            Audit.refused(caller.name(), "approve proposal " + revision, "missing role");
+            throw Problem.secondPerson("You need one of the roles in quarkus.raft-config.rights.approve to approve changes");
+        }
+        if (caller.name().isEmpty() || made.isBy(caller.name())) {
+            Audit.refused(caller.name(), "approve proposal " + revision, "own proposal");
+            throw Problem.secondPerson("Proposal " + revision + " needs the approval of somebody other than its author, "
+                    + Checks.printable(made.by())
+                    + ". In an emergency, an administrator can write the values at once, with approval=none and a comment");
+        }
+        return made;
+    }
+
+    /** The response has no names that the caller may not read. */
+    private static void requireWrite(Caller caller, Proposal proposal) {
+        if (!isReadable(proposal, caller.rights())) {
+            throw caller.forbidden(Right.WRITE, "all properties of proposal " + proposal.revision());
+        }
+        caller.require(Right.WRITE, proposal.names());
+    }
+
+    private static boolean isReadable(Proposal proposal, Rights rights) {
+        return proposal.names().stream().allMatch(name -> rights.cover(Right.READ, name));
+    }
+
+    private static String comment(Proposal proposal) {
+        String comment = APPROVED + proposal.by() + (proposal.comment() == null ? "" : ": " + proposal.comment());
+        return comment.substring(0, Math.min(comment.length(), WriteOptions.COMMENT_LENGTH_MAX));
+    }
+
+    public Uni<ResponseBuilder> end(Call call, String revision) {
+        Long named = call.checks().revision("revision", revision);
+        boolean isDryRun = "true".equals(call.oneOf("dryRun", "true", "false"));
+        Duration timeout = call.timeout().whole();
+        String reason = call.checks().comment(call.get("comment"));
+        call.throwIfInvalid();
+        Caller caller = Caller.of(call);
+        return client.read(ReadOptions.LINEARIZABLE.withTimeout(timeout)).flatMap(state -> {
+            Proposal proposal = state.proposal(Objects.requireNonNull(named));
+            if (proposal == null) {
+                throw Problem.notFound("There is no proposal " + revision + ". It may have been approved or ended");
+            }
+            boolean isOwn = !caller.name().isEmpty() && proposal.isBy(caller.name());
+            if (!isOwn) {
+                requireWrite(caller, proposal);
+            }
+            if (!isOwn && (reason == null || reason.isBlank())) {
+                throw Problem.invalid("comment", "is required: why you reject the proposal of somebody else");
+            }
+            String comment = (isOwn ? WITHDRAWN : REJECTED) + (reason == null ? "" : ": " + reason);
+            Write end = Write
+                    .of(Write.Origin.HTTP, Write.Kind.UPKEEP, new Transaction(caller.name(), comment, null, List.of()), timeout)
+                    .about(new Target.OpenProposal(proposal.revision())).with(Write.Option.AFTER_READ)
+                    .with(Write.Option.DRY_RUN, isDryRun);
+            return client.write(end).map(done -> {
+                ObjectNode view = Json.object();
+                view.set("proposal", Views.proposal(proposal, state, names));
+                return Responses.ok(isDryRun ? view.put("dryRun", true) : view);
+            });
+        });
+    }
+}

@@ -1,0 +1,76 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.util.List;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.Written;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+
+/** Rolls back to an older revision, by making a new one. */
+public final class Rollbacks {
+    private final WriteResponses writeResponses;
+    private final ConfigClient client;
+
+    public Rollbacks(WriteResponses writeResponses, ConfigClient client) {
+        this.writeResponses = writeResponses;
+        this.client = client;
+    }
+
+    /** Handles {@code {"toRevision": n, "prefix": "", "comment": "why"}}. */
+    public Uni<ResponseBuilder> rollBack(Call call) {
+        ObjectNode body = call.json();
+        Checks checks = call.checks();
+        WriteRequest request = WriteRequest.of(call, "dryRun", "await", "approval", "comment");
+        request.rejectIfNoneMatch(checks);
+        checks.knownFields(body, "", "comment", "prefix", "toRevision");
+        if (!Json.isNumber(body.path("toRevision"), 0)) {
+            checks.addViolation("toRevision", "is required, and must be a revision number");
+        }
+        String named = checks.text(body.get("prefix"), "prefix");
+        if (named == null && body.has("prefix")) {
+            checks.addViolation("prefix", "must not be null");
+        }
+        String prefix = checks.limited("prefix", named == null ? "" : named, PropertyName.BYTES_MAX);
+        String comment = checks.comment(body);
+        Caller.of(call).requireWriteBelow(prefix);
+        call.throwIfInvalid();
+        long toRevision = body.path("toRevision").longValue();
+        Transaction transaction = request.transaction(request.commentOr(comment), List.of());
+        Write write = request.write(Write.Kind.ROLLBACK, transaction.expecting(request.matchedRevision()))
+                .about(new Target.EarlierRevision(toRevision, prefix));
+        // The response may be as large as an import.
+        return client.write(write).emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(written -> written.proposal() == null
+                ? response(written, toRevision, request)
+                : writeResponses.proposed(request, written, Json.object()));
+    }
+
+    private Uni<ResponseBuilder> response(Written written, long toRevision, WriteRequest request) {
+        Outcome.RolledBack outcome = written.rollback();
+        ObjectNode view = Json.object().put("revision", outcome.revision()).put("toRevision", toRevision);
+        if (written.rolledBack() != null) {
+            writeResponses.addChanges(view, written.rolledBack(), written.verdicts());
+        }
+        NameRules names = client.validator().names();
+        for (PlanEvent event : written.plans()) {
+            view.withArray("plans").add(Views.addApproval(Views.event(event, names), event.plan().name(), names));
+        }
+        return writeResponses.response(request, written, outcome.changed() ? 201 : 200, outcome.revision(), view);
+    }
+}

@@ -1,0 +1,53 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.state.PlannedTime;
+import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.writes.Schedule;
+
+/**
+ * Reads when a write begins and ends from the parameters {@code at} and {@code until}. Each is a time or a duration; that of
+ * {@code until} counts from the begin.
+ */
+final class ScheduleParameters {
+
+    private static final Pattern DURATION = Pattern.compile("([0-9]{1,6})([smhd])");
+
+    private ScheduleParameters() {
+    }
+
+    static Schedule read(@Nullable String begins, @Nullable String ends, Checks checks) {
+        PlannedTime at = time("at", begins, checks);
+        PlannedTime until = time("until", ends, checks);
+        return new Schedule(at, until, text(begins, at), text(ends, until));
+    }
+
+    /** A time in whole seconds and UTC; a duration as it is. */
+    private static @Nullable String text(@Nullable String sent, @Nullable PlannedTime time) {
+        return time == null || time.at() == null ? sent : time.at().toString();
+    }
+
+    private static @Nullable PlannedTime time(String field, @Nullable String text, Checks checks) {
+        if (text == null) {
+            return null;
+        }
+        Matcher duration = DURATION.matcher(text);
+        if (duration.matches()) {
+            long number = Long.parseLong(duration.group(1));
+            return PlannedTime.after(switch (duration.group(2)) {
+                case "s" -> Duration.ofSeconds(number);
+                case "m" -> Duration.ofMinutes(number);
+                case "h" -> Duration.ofHours(number);
+                default -> Duration.ofDays(number);
+            });
+        }
+        Instant time = checks.time(field, text, ", or a duration such as 90s, 10m, 8h or 2d");
+        return time == null ? null : PlannedTime.at(time);
+    }
+}

@@ -1,0 +1,126 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+import jakarta.ws.rs.core.Response;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.writes.TrialBeforeWrite;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+
+/**
+ * The trial of one write. It ends if the client disconnects. If the client accepts events, it gets one for each step, and the
+ * response as the last one.
+ */
+public final class TrialReport {
+    private static final String KEY = TrialReport.class.getName();
+    /** Proxies close connections that are silent for a minute or less. */
+    private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+    private final TrialBeforeWrite trial;
+    private final RoutingContext request;
+    private final Context context;
+    private final boolean sendsEvents;
+    private volatile ConductedTrial.@Nullable Progress last;
+    private @Nullable ObjectNode sent;
+    private long sentNanos;
+
+    /**
+     * @param leaveOut the applications that don't take part, with commas; null for none
+     * @param acceptsUnjudged as {@link WriteOptions#acceptsUnjudged}
+     * @param sendsEvents whether the client accepts them
+     */
+    TrialReport(Duration duration, @Nullable String leaveOut, boolean acceptsUnjudged, RoutingContext request,
+            boolean sendsEvents) {
+        this.trial = new TrialBeforeWrite(duration, leaveOut == null ? List.of() : List.of(leaveOut.split(",")),
+                acceptsUnjudged, this::progressed);
+        this.request = request;
+        this.context = request.vertx().getOrCreateContext();
+        this.sendsEvents = sendsEvents;
+        request.put(KEY, this);
+        request.addEndHandler(ended -> trial.takeBack());
+    }
+
+    TrialBeforeWrite trial() {
+        return trial;
+    }
+
+    private void progressed(ConductedTrial.Progress now) {
+        last = now;
+        if (sendsEvents) {
+            context.runOnContext(on -> send(view(now)));
+        }
+    }
+
+    private void send(ObjectNode step) {
+        long now = System.nanoTime();
+        HttpServerResponse response = request.response();
+        if (!response.ended() && !response.closed() && (!step.equals(sent) || now - sentNanos > SILENCE_NANOS_MAX)) {
+            if (!response.headWritten()) {
+                response.setChunked(true).putHeader("Content-Type", "text/event-stream").putHeader("Cache-Control", "no-store")
+                        // Otherwise nginx would buffer events.
+                        .putHeader("X-Accel-Buffering", "no");
+            }
+            sent = step;
+            sentNanos = now;
+            response.write(event("step", step));
+        }
+    }
+
+    private static Buffer event(String name, ObjectNode data) {
+        return Buffer.buffer("event: " + name + "\ndata: ").appendBytes(Json.bytes(data)).appendString("\n\n");
+    }
+
+    /** How far the trial is, and what the instances say. */
+    private static ObjectNode view(ConductedTrial.Progress now) {
+        ObjectNode view = Json.object().put("step", now.step().name().toLowerCase(Locale.ROOT))
+                .put("open", now.tally().open()).put("fine", now.tally().fine()).put("objected", now.tally().objected())
+                .put("lost", now.tally().lost()).put("unable", now.tally().unable());
+        var instances = view.putArray("instances");
+        now.tally().voices().forEach(it -> instances.addObject().put("node", it.instance()).put("application", it.application())
+                .put("state", it.vote().name().toLowerCase(Locale.ROOT)).put("text", it.text()));
+        return view;
+    }
+
+    /** Adds to the response of a write who has tried the values, and what has judged. */
+    void addTo(ObjectNode response) {
+        ConductedTrial.Progress progress = last;
+        // If no application declares the property, nobody has tried its value.
+        if (progress != null && progress.step() != Frame.Step.CALL) {
+            response.set("trial", view(progress));
+        }
+    }
+
+    /** The response of a request: as the last event, if there were others. Called on any thread. */
+    public static Uni<Response> finish(RoutingContext request, Response response) {
+        TrialReport report = request.get(KEY);
+        if (report == null || !report.sendsEvents) {
+            return Uni.createFrom().item(response);
+        }
+        return Uni.createFrom().emitter(emitter -> report.context.runOnContext(on -> {
+            HttpServerResponse to = request.response();
+            if (to.headWritten() && !to.closed()) {
+                ObjectNode result = Json.object().put("status", response.getStatus());
+                result.set("body", Json.readObject((byte[]) response.getEntity()));
+                to.write(event("result", result));
+                emitter.complete(Response.ok().build());
+            } else {
+                emitter.complete(response);
+            }
+        }));
+    }
+}

@@ -1,0 +1,173 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.ETags;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.Timeout;
+import io.quarkiverse.raftconfig.writes.Schedule;
+import io.quarkiverse.raftconfig.writes.Write;
+
+/**
+ * The parameters and headers of a write.
+ *
+ * @param skipsApproval whether an administrator leaves out the approval that {@code names.approval} requires
+ * @param skipsTrial whether an administrator leaves out the trial that {@code names.trial} requires
+ * @param acceptsUnknown whether to store own names of another application that it does not know
+ * @param awaitsMembers whether to wait for the members, and report which ones have applied the write
+ * @param comment why the change is made, unless the body says it
+ * @param trial of the new values; null to write them at once
+ * @param schedule when the write begins and ends
+ * @param ifMatch a revision, or {@link #ANY}; null if missing
+ * @param isForNew whether the write is only for a property that does not exist ({@code If-None-Match: *})
+ */
+public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, boolean skipsApproval, boolean skipsTrial,
+        boolean acceptsUnknown,
+        @Nullable String comment, Timeout timeout, @Nullable TrialReport trial, Schedule schedule, @Nullable Long ifMatch,
+        boolean isForNew, @Nullable String idempotencyKey) {
+
+    /** The parameters of a write whose new values instances can try first. */
+    static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "unknown", "trial" };
+    /** Those of an import, which can also answer in plain text. */
+    public static final String[] IMPORT = { "dryRun", "await", "approval", "comment", "unknown", "trial", "text" };
+    /** The parameters of a write that can also begin and end later. */
+    static final String[] PLANNABLE = { "dryRun", "await", "approval", "comment", "unknown", "trial", "at" };
+
+    private static final long ANY = -1;
+    private static final Pattern IDEMPOTENCY_KEY = Pattern.compile("[ -~]{1,255}");
+
+    /** A dry run without conditions. */
+    static WriteRequest rehearsal() {
+        return new WriteRequest(new Caller("", Rights.ALL, null), true, false, false, false, false, null,
+                new Timeout(Timeout.DEFAULT, System.nanoTime()), null, Schedule.NOW, null, false, null);
+    }
+
+    /** @param parameters of the operation, besides {@code timeout}, {@code leaveOut}, {@code unjudged} and {@code until} */
+    public static WriteRequest of(Call call, String... parameters) {
+        Set<String> supported = Set.of(parameters);
+        Checks checks = call.checks();
+        boolean isDryRun = supported.contains("dryRun") && "true".equals(call.oneOf("dryRun", "true", "false"));
+        TrialReport trial = supported.contains("trial") ? trial(call, isDryRun, supported.contains("text")) : null;
+        String match = call.header("If-Match");
+        Long ifMatch = "*".equals(match) ? Long.valueOf(ANY)
+                : ETags.newest(match, checks, "must be * or an ETag, such as \"42\"");
+        String noneMatch = call.header("If-None-Match");
+        if (noneMatch != null && !noneMatch.equals("*")) {
+            checks.addViolation("ifNoneMatch", "must be * on a write");
+        } else if (noneMatch != null && match != null) {
+            checks.addViolation("ifNoneMatch", "must not be sent together with If-Match");
+        }
+        String key = checks.matching(IDEMPOTENCY_KEY, "idempotencyKey", call.header("Idempotency-Key"),
+                "must be 1 to 255 printable ASCII characters");
+        return new WriteRequest(Caller.of(call), isDryRun,
+                supported.contains("await") && call.oneOf("await", "applied") != null,
+                supported.contains("approval") && call.oneOf("approval", "none") != null,
+                supported.contains("trial") && "none".equals(call.get("trial")),
+                supported.contains("unknown") && call.oneOf("unknown", "accept") != null,
+                supported.contains("comment") ? checks.comment(call.get("comment")) : null, call.timeout(), trial,
+                supported.contains("at") ? schedule(call, trial) : Schedule.NOW, ifMatch, noneMatch != null,
+                // Different callers can use the same key without a conflict.
+                key == null ? null : StampedCommand.keyOf(Caller.of(call).name(), key));
+    }
+
+    private static @Nullable TrialReport trial(Call call, boolean isDryRun, boolean offersText) {
+        String trial = call.get("trial");
+        String leaveOut = call.get("leaveOut");
+        boolean acceptsUnjudged = call.oneOf("unjudged", "accept") != null;
+        boolean isTried = trial != null && !trial.equals("none");
+        boolean sendsEvents = !(offersText && call.wantsOnlyText()) && call.wantsEvents(isTried);
+        if (trial == null || !isTried) {
+            if (leaveOut != null) {
+                call.checks().addViolation("leaveOut", "must be sent together with trial, such as trial=20s");
+            }
+            if (acceptsUnjudged) {
+                call.checks().addViolation("unjudged", "must be sent together with trial, such as trial=20s");
+            }
+            return null;
+        } else if (isDryRun) {
+            call.checks().addViolation("trial", "must not be sent together with dryRun");
+        }
+        Duration duration = Timeout.duration(trial);
+        if (duration == null || duration.compareTo(WriteOptions.TRIAL_MIN) < 0
+                || duration.compareTo(WriteOptions.TRIAL_MAX) > 0) {
+            call.checks().addViolation("trial", "must be a duration of " + WriteOptions.TRIAL_MIN.toSeconds() + "s to "
+                    + WriteOptions.TRIAL_MAX.toSeconds() + "s, such as 20s");
+            return null;
+        }
+        return new TrialReport(duration, leaveOut, acceptsUnjudged, call.context(), sendsEvents);
+    }
+
+    private static Schedule schedule(Call call, @Nullable TrialReport trial) {
+        Schedule schedule = ScheduleParameters.read(call.get("at"), call.get("until"), call.checks());
+        if (trial != null && schedule.isLater()) {
+            call.checks().addViolation("trial",
+                    "must not be sent together with at. Try the value when the change is to begin");
+        }
+        return schedule;
+    }
+
+    /** The same request, with the trial and the times of a proposal that it approves. */
+    WriteRequest with(@Nullable TrialReport newTrial, Schedule newSchedule) {
+        return new WriteRequest(caller, isDryRun, awaitsMembers, skipsApproval, skipsTrial, acceptsUnknown, comment, timeout,
+                newTrial,
+                newSchedule, ifMatch, isForNew, idempotencyKey);
+    }
+
+    /** A write with the options of this request. */
+    public Write write(Write.Kind kind, Transaction transaction) {
+        return Write.of(Write.Origin.HTTP, kind, transaction, timeLeft()).limitedTo(caller).scheduled(schedule)
+                .tried(trial == null ? null : trial.trial())
+                .with(Write.Option.DRY_RUN, isDryRun)
+                .with(Write.Option.WITHOUT_TRIAL, skipsTrial)
+                .with(Write.Option.ACCEPTS_UNKNOWN, acceptsUnknown)
+                .with(Write.Option.WITHOUT_APPROVAL, skipsApproval)
+                .with(Write.Option.UNCONDITIONAL, ifMatch == null && !isForNew);
+    }
+
+    /** A transaction by this caller, with the key of this request. */
+    public Transaction transaction(@Nullable String why, List<Change> changes) {
+        return new Transaction(caller.name(), why, idempotencyKey, changes);
+    }
+
+    /** The comment in the query, or else that in the body. */
+    @Nullable
+    String commentOr(@Nullable String inBody) {
+        if (inBody != null && comment != null) {
+            throw Problem.invalid("comment", "must be either in the query or in the body");
+        }
+        return inBody == null ? comment : inBody;
+    }
+
+    public boolean matchesAnyRevision() {
+        return ifMatch != null && ifMatch == ANY;
+    }
+
+    /** The revision in {@code If-Match}; -1 without one. */
+    public long matchedRevision() {
+        return ifMatch == null ? -1 : ifMatch;
+    }
+
+    public void rejectIfNoneMatch(Checks checks) {
+        if (isForNew) {
+            checks.addViolation("ifNoneMatch", "is only supported for writes of one property");
+        }
+    }
+
+    /** The rest of the timeout, which is that of the write after its trial. */
+    public Duration timeLeft() {
+        return trial != null ? timeout.whole() : timeout.left();
+    }
+}

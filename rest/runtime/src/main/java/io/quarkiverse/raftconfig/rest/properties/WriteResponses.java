@@ -1,0 +1,225 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.Verdicts;
+import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.http.ETags;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.Written;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+
+/**
+ * Builds the responses to writes. They show which applications use each change and when, what overrides the property,
+ * which applications could not check the values and, with {@code await=applied}, which members use the write.
+ */
+public final class WriteResponses {
+    private final Node node;
+    private final ConfigClient client;
+    private final EffectViews effects;
+    private final WriteValidator validator;
+    private final NameRules names;
+    private final Shadows shadows;
+
+    public WriteResponses(Node node, ConfigClient client, Usages usages, Build build) {
+        this.node = node;
+        this.client = client;
+        this.validator = client.validator();
+        this.names = validator.names();
+        this.shadows = usages.shadows();
+        this.effects = new EffectViews(usages, validator.values(), build);
+    }
+
+    /** The result of a write of one property. */
+    ObjectNode result(WriteRequest request, Written written) {
+        Outcome.Applied outcome = written.applied();
+        return result(request, outcome.results().get(0), outcome.revision(), effectsOf(written));
+    }
+
+    private EffectViews.OfWrite effectsOf(Written written) {
+        Map<String, @Nullable Property> values = new HashMap<>();
+        written.applied().results().forEach(it -> values.put(it.name(), it.property()));
+        return effects.of(values, written.verdicts());
+    }
+
+    private ObjectNode result(WriteRequest request, Outcome.Result result, long revision, EffectViews.OfWrite write) {
+        Property property = result.property();
+        VisibleState state = node.state().visible();
+        Shadows.Winner winner = null;
+        if (property != null && request.isDryRun()) {
+            winner = write.winner(property);
+        } else if (property != null && property.equals(state.find(property.name())) && shadows.reaches(property.revision())) {
+            // If another write has followed, the configuration of this node does not have this property.
+            winner = shadows.winner(property, Name.of(property.name()).withoutProfile());
+        }
+        ObjectNode view = withEffect(property == null ? Views.removal(result.name(), revision, result.existed())
+                : Views.property(property, names), result.name(), write, winner);
+        PlannedChange planned = state.planOf(result.name());
+        if (planned != null && planned.revision() == revision) {
+            view.set("planned", Views.planned(planned, names));
+        }
+        return view;
+    }
+
+    public void addChanges(ObjectNode view, Collection<PropertyChange> changes, Verdicts verdicts) {
+        Map<String, @Nullable Property> values = new HashMap<>();
+        changes.forEach(it -> values.put(it.name(), it.after()));
+        EffectViews.OfWrite write = effects.of(values, verdicts);
+        ArrayNode list = view.putArray("changes");
+        for (PropertyChange change : changes) {
+            Property property = change.after();
+            list.add(withEffect(Views.change(change, names), change.name(), write,
+                    property == null ? null : write.winner(property)));
+        }
+    }
+
+    private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write, Shadows.@Nullable Winner winner) {
+        write.add(view, name, winner);
+        Views.addApproval(view, name, names);
+        return validator.needsTrial(name) ? view.put("needsTrial", true) : view;
+    }
+
+    /** The response to a write of several properties. */
+    Uni<ResponseBuilder> changed(WriteRequest request, Written written, ObjectNode view) {
+        Outcome.Applied outcome = written.applied();
+        view.put("revision", outcome.revision());
+        if (outcome.tellsAll()) {
+            ArrayNode list = view.putArray("changes");
+            EffectViews.OfWrite write = effectsOf(written);
+            outcome.results().forEach(it -> list.add(result(request, it, outcome.revision(), write)));
+        }
+        return response(request, written, 200, outcome.revision(), view);
+    }
+
+    /** The response to a write that waits for an approval. */
+    public Uni<ResponseBuilder> proposed(WriteRequest request, Written written, ObjectNode view) {
+        Proposal proposal = Objects.requireNonNull(written.proposal());
+        view.set("proposal", Views.proposal(proposal, node.state().visible(), names));
+        return response(request, written, 202, proposal.revision(), view).map(it -> it.header("ETag", null));
+    }
+
+    /** As the other method, with what {@code written} has cancelled, and who could not check it. */
+    public Uni<ResponseBuilder> response(WriteRequest request, Written written, int status, long revision, ObjectNode view) {
+        EffectViews.addIfAny(view, "unchecked", written.verdicts().unchecked());
+        EffectViews.addIfAny(view, "partlyChecked", written.verdicts().partlyChecked());
+        written.startProblems().forEach(problem -> view.withArray("startProblems").addObject().put("name", problem.name())
+                .put("message", problem.message()));
+        if (!written.cancelled().isEmpty()) {
+            ArrayNode list = view.putArray("cancelled");
+            written.cancelled().forEach(it -> list.add(Views.planned(it, names)));
+        }
+        return response(request, status, revision, view);
+    }
+
+    /**
+     * The response, with {@code status} unless it is a dry run. If the write begins later, the status is 202, and there is no
+     * new ETag.
+     */
+    public Uni<ResponseBuilder> response(WriteRequest request, int status, long revision, ObjectNode view) {
+        if (request.trial() != null) {
+            request.trial().addTo(view);
+        }
+        if (request.isDryRun()) {
+            return Uni.createFrom().item(Responses.ok(view.put("dryRun", true)));
+        }
+        boolean isLater = request.schedule().isLater();
+        return (request.awaitsMembers() ? withAll(view, revision, request) : Uni.createFrom().item(view))
+                .map(it -> Response.status(isLater ? 202 : status).type(MediaTypes.JSON).entity(Json.bytes(it))
+                        .header("ETag", isLater ? null : ETags.of(revision)));
+    }
+
+    /** Adds the members, and the followers if there are any. Waits for both at the same time. */
+    private Uni<ObjectNode> withAll(ObjectNode view, long revision, WriteRequest request) {
+        CompletionStage<Reply.Awaited> followers = node.awaitOnFollowers(revision, request.timeLeft().toMillis());
+        Cluster cluster = node.cluster();
+        return (cluster == null ? withThisFollower(view, revision, request) : withMembers(view, revision, request, cluster))
+                .flatMap(it -> Responses.onWorker(() -> followers))
+                .map(it -> {
+                    if (it.followers() > 0) {
+                        view.putObject("followers").put("count", it.followers()).put("behind", it.behind())
+                                .put("lost", it.lost());
+                    }
+                    return view;
+                });
+    }
+
+    /** If the members can't be asked, the response lists them as not yet done, because the write itself has succeeded. */
+    private Uni<ObjectNode> withMembers(ObjectNode view, long revision, WriteRequest request, Cluster cluster) {
+        return Responses.onWorker(() -> cluster.awaitOnMembers(revision, request.timeLeft().toMillis()))
+                .onFailure(RequestFailedException.class).recoverWithItem(Collections::emptySortedMap)
+                .map(answers -> {
+                    ArrayNode appliedOn = view.putArray("appliedOn");
+                    ArrayNode notYetOn = view.putArray("notYetOn");
+                    node.status().membership().replicas().stream().map(ReplicaId::node).distinct().forEach(member -> {
+                        List<RejectedValues> rejected = answers.get(member);
+                        (rejected != null && rejected.isEmpty() ? appliedOn : notYetOn).add(member.value());
+                    });
+                    answers.forEach((member, rejected) -> addRejections(view, member, rejected, request.caller()));
+                    return view;
+                });
+    }
+
+    /** A follower knows no members. It lists only itself, and only if its application does not use the write. */
+    private Uni<ObjectNode> withThisFollower(ObjectNode view, long revision, WriteRequest request) {
+        NodeId self = node.status().identity().nodeId();
+        return client.awaitApplication(revision, request.timeLeft()).map(rejected -> {
+            if (rejected.isEmpty() || !rejected.get().isEmpty()) {
+                view.putArray("notYetOn").add(self.value());
+                addRejections(view, self, rejected.orElse(List.of()), request.caller());
+            }
+            return view;
+        });
+    }
+
+    /**
+     * If a request has changed nothing, the revision is that of another write, perhaps of names that the caller may not read.
+     */
+    private static void addRejections(ObjectNode view, NodeId node, List<RejectedValues> rejected, Caller caller) {
+        for (RejectedValues place : rejected) {
+            List<String> readable = place.names().stream().filter(it -> caller.rights().cover(Right.READ, it)).toList();
+            if (!readable.isEmpty()) {
+                ObjectNode entry = view.withArray("rejectedBy").addObject().put("node", node.value())
+                        .put("place", place.place()).put("reason", place.reason());
+                readable.forEach(entry.putArray("names")::add);
+            }
+        }
+    }
+}
