@@ -73,22 +73,26 @@ class ArchitectureTest {
         arrows.put(".cluster", List.of());
         arrows.put(".properties.state", List.of(ROOT, ours("properties.name"), "org.pcollections.."));
         arrows.put(".properties.name", List.of());
-        arrows.put(".cluster.usage", List.of());
+        arrows.put(".cluster.ask.model", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"),
+                ours("properties.state")));
         arrows.put(".cluster.follow", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"),
-                ours("properties.state"), ours("cluster.usage")));
-        arrows.put(".cluster.trial", List.of(ours("raft"), ours("cluster.follow")));
+                ours("properties.state"), ours("cluster.ask.model")));
+        arrows.put(".cluster.trial", List.of(ours("raft"), ours("cluster.follow"), ours("cluster.ask.model")));
         arrows.put(".cluster.ports", List.of(ours("raft"), ours("properties.state"), ROOT));
         List<String> node = List.of(ours("raft"), ours("cluster.ports"), ours("properties.state"), ROOT, "org.jboss.logging..");
         arrows.put(".cluster.node.host", node);
         arrows.put(".cluster.node.snapshot", and(node, "cluster.node.host"));
         arrows.put(".cluster.node.membership", and(node, "cluster.node.host"));
         arrows.put(".cluster.node.request", and(node, "cluster.node.host", "cluster.node.membership"));
-        arrows.put(".cluster.node.trial", and(node, "properties.name", "cluster.follow", "cluster.trial", "cluster.usage"));
+        arrows.put(".cluster.ask", and(node, "properties.name", "cluster.follow", "cluster.trial", "cluster.ask.model"));
+        arrows.put(".cluster.node.trial", and(node, "properties.name", "cluster.follow", "cluster.trial", "cluster.ask",
+                "cluster.ask.model"));
         arrows.put(".cluster.node.feed",
-                and(node, "cluster.node", "cluster.node.host", "cluster.node.trial", "cluster.follow", "raft.codec"));
+                and(node, "cluster.node", "cluster.node.host", "cluster.node.trial", "cluster.follow", "raft.codec",
+                        "cluster.ask", "cluster.ask.model"));
         arrows.put(".cluster.node",
                 and(node, "cluster.node.host", "cluster.node.snapshot", "cluster.node.membership", "cluster.node.request",
-                        "cluster.node.trial", "cluster.follow", "cluster.trial"));
+                        "cluster.node.trial", "cluster.follow", "cluster.trial", "cluster.ask", "cluster.ask.model"));
         arrows.put(".cluster.disk", List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), "org.mapdb..", "kotlin..",
                 "org.jboss.logging.."));
         arrows.put(".generation", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression..",
@@ -105,10 +109,12 @@ class ArchitectureTest {
         arrows.put(".properties.secrets",
                 List.of(ROOT, ours("properties.name"), ours("raft.codec"), ours("properties.state"), "javax.crypto..",
                         "org.jboss.logging.."));
-        arrows.put(".cluster.node.call", and(node, "cluster.node", "cluster.node.trial", "cluster.follow"));
+        arrows.put(".cluster.node.call", and(node, "cluster.node", "cluster.node.trial", "cluster.follow", "cluster.ask",
+                "cluster.ask.model"));
         arrows.put(".writes",
                 with(and(node, "properties.name", "cluster.node", "cluster.node.call", "cluster.node.feed",
-                        "cluster.node.trial", "properties.secrets", "cluster.follow", "cluster.trial", "cluster.usage"),
+                        "cluster.node.trial", "properties.secrets", "cluster.follow", "cluster.trial", "cluster.ask",
+                        "cluster.ask.model"),
                         MUTINY));
         arrows.put(".writes.client",
                 with(and(node, "cluster.node", "cluster.node.call", "properties.secrets", "writes"), MUTINY));
@@ -117,7 +123,8 @@ class ArchitectureTest {
                         ours("generation"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, "jakarta.annotation.."));
         arrows.put(".runtime.schema",
-                List.of(ROOT, ours("properties.name"), ours("runtime.source"), ours("properties.state"), ours("cluster.usage"),
+                List.of(ROOT, ours("properties.name"), ours("runtime.source"), ours("properties.state"),
+                        ours("cluster.ask.model"),
                         ours("generation"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, VALIDATION,
                         "io.smallrye.common.net..", "org.pcollections..", "io.smallrye.common.expression..",
@@ -127,6 +134,12 @@ class ArchitectureTest {
                         ours("cluster.trial"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG,
                         MUTINY, "io.quarkus.arc..", "jakarta.."));
+        arrows.put(".runtime.answer",
+                and(List.of(ROOT, "io.quarkus.arc", "jakarta.enterprise.."), "properties.name", "properties.state",
+                        "properties.secrets",
+                        "cluster.ports", "cluster.follow", "cluster.trial", "cluster.ask", "cluster.ask.model", "cluster.node",
+                        "writes",
+                        "runtime.source", "runtime.schema"));
         arrows.put(".runtime.platform",
                 List.of(ROOT, ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("runtime.live"),
                         MUTINY, "io.quarkus.cache..",
@@ -157,9 +170,10 @@ class ArchitectureTest {
         arrows.put(".rest.spring", and(http, "rest.http", "rest.access", "runtime.source"));
         arrows.put(".rest.cluster",
                 and(http, "rest.http", "rest.access", "cluster.node", "cluster.node.trial", "cluster.ports", "cluster.follow",
-                        "runtime.source", "runtime.schema", "properties.secrets"));
+                        "cluster.ask", "cluster.ask.model", "runtime.source", "runtime.schema", "properties.secrets"));
         List<String> properties = and(http, "rest.http", "rest.access", "cluster.node", "cluster.node.trial", "cluster.ports",
-                "cluster.follow", "cluster.trial", "cluster.usage", "runtime.source", "runtime.schema", "properties.secrets");
+                "cluster.follow", "cluster.trial", "cluster.ask", "cluster.ask.model", "runtime.source", "runtime.schema",
+                "properties.secrets");
         arrows.put(".rest.properties", properties);
         arrows.put(".rest.imports", and(properties, "rest.properties", "rest.files"));
         arrows.put(".rest.applications", with(and(properties, "rest.properties", "rest.cluster"), MICROPROFILE_CONFIG));
@@ -187,7 +201,7 @@ class ArchitectureTest {
                         "cluster.ports", "cluster.node", "cluster.node.feed", "cluster.node.trial",
                         "cluster.disk", "cluster.wire", "cluster.wire.tls", "properties.secrets", "writes.client", "writes",
                         "cluster.node.call", "runtime.source", "runtime.schema", "runtime.live",
-                        "cluster.usage", "health", "tool"));
+                        "runtime.answer", "cluster.ask", "cluster.ask.model", "health", "tool"));
         return arrows;
     }
 
@@ -272,6 +286,7 @@ class ArchitectureTest {
     void theAlgorithmsKnowNoTimeThreadOrFile() {
         pure(ours("raft")).check(MAIN);
         pure(ours("cluster.follow")).check(MAIN);
+        pure(ours("cluster.ask.model")).check(MAIN);
         pure(ours("cluster.trial")).check(MAIN);
     }
 

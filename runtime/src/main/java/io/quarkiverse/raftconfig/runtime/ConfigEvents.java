@@ -39,18 +39,18 @@ public class ConfigEvents {
 
     /** Runs after the application's own observers of the start. */
     void begin(@Observes @Priority(Integer.MAX_VALUE) StartupEvent started) {
-        RunningNode node = RaftConfigHolder.runningOrNull();
+        EmbeddedNode node = RaftConfigHolder.runningOrNull();
         if (node == null) {
             return;
         }
-        Running application = node.application();
-        Booting booting = application.booting();
+        ApplicationPhase application = node.application();
+        SourcePhase sourcePhase = application.sourcePhase();
         // Fields may have missed what was applied after this state.
-        SeenState first = booting.attempt().first();
+        SeenState first = sourcePhase.attempt().first();
         ExecutorService workers = Arc.container().getExecutorService();
         application.startHasEnded(workers);
         // With startup.values, the application sees no changes, so it gets no events either.
-        List<ChangeNotifier> changes = !booting.values().areAll() ? List.of()
+        List<ChangeNotifier> changes = !sourcePhase.values().areAll() ? List.of()
                 : ObserverGroup.of(ConfigChanged.class, failures, new AnyProperty(), new AnyPrefix()).stream()
                         .map(it -> new ChangeNotifier(it, first, workers, () -> ended)).toList();
         List<CoalescingTask> leaders = ObserverGroup.of(LeadershipChanged.class, failures).stream()
@@ -74,10 +74,10 @@ public class ConfigEvents {
             var unused = application.parts().follow(state)
                     .whenComplete((nothing, failure) -> changes.forEach(it -> it.update(state)));
         };
-        booting.afterEachChange(afterParts);
+        sourcePhase.afterEachChange(afterParts);
         node.node().addListener(listener);
         node.onNotifier(() -> {
-            afterParts.accept(booting.values().state().get());
+            afterParts.accept(sourcePhase.values().state().get());
             NodeStatus status = node.status();
             listener.leaderChanged(status.leader(), status.term());
         });

@@ -14,7 +14,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.disk.FollowedState;
+import io.quarkiverse.raftconfig.cluster.disk.FollowerDirectory;
 import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
 import io.quarkiverse.raftconfig.cluster.node.Cleanups;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
@@ -39,10 +39,10 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
      * @param cleanups gets what must be closed if the start fails
      * @throws ConfigurationException if a setting, or what it names, can't be used
      */
-    static RunningNode begin(Settings settings, NameRules names, NodeId self, Cleanups cleanups) {
+    static EmbeddedNode begin(Settings settings, NameRules names, NodeId self, Cleanups cleanups) {
         try {
             Path path = settings.dataDir();
-            FollowedState directory = path == null ? null : FollowedState.open(path);
+            FollowerDirectory directory = path == null ? null : FollowerDirectory.open(path);
             cleanups.add(() -> release(self, directory));
             VertxLoop loop = new VertxLoop();
             cleanups.add(loop::close);
@@ -55,7 +55,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
         }
     }
 
-    private RunningNode begin(NameRules names, @Nullable FollowedState directory)
+    private EmbeddedNode begin(NameRules names, @Nullable FollowerDirectory directory)
             throws IOException, GeneralSecurityException {
         RaftConfigSettings.Followers followers = settings.mapping().followers();
         boolean serves = followers.port().isPresent();
@@ -69,12 +69,12 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
                 serves ? followers.max() : 0, random);
         node.start(directory == null ? null : kept(directory), settings.follow(), serves ? ownHost() : null, random);
         Encryption encryption = new Encryption(self.value(), settings.keyring(), names, Map::of);
-        return new RunningNode(settings, () -> release(self, directory), loop, threads, node, encryption, times, null);
+        return new EmbeddedNode(settings, () -> release(self, directory), loop, threads, node, encryption, times, null);
     }
 
-    private @Nullable FeedStatus kept(FollowedState directory) {
+    private @Nullable FeedStatus kept(FollowerDirectory directory) {
         try {
-            FollowedState.Kept kept = directory.read();
+            FollowerDirectory.Kept kept = directory.read();
             if (kept == null) {
                 return null;
             }
@@ -100,7 +100,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
         }
     }
 
-    private static void release(NodeId self, @Nullable FollowedState directory) {
+    private static void release(NodeId self, @Nullable FollowerDirectory directory) {
         if (directory != null) {
             try {
                 directory.close();

@@ -37,7 +37,7 @@ public class LiveLifecycle {
     /** After the scheduler has started. */
     void begin(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) StartupEvent event, RaftConfigBuildTimeConfig config) {
         RaftConfigHolder.ifRunning(node -> {
-            Running application = node.application();
+            ApplicationPhase application = node.application();
             updates.begin(application.forBeans(), config.follows(Live.MAPPINGS));
             application.parts().add(updates);
         });

@@ -29,7 +29,7 @@ record LiveValueSpec(String name, String type, boolean mapping, String defaultVa
      *
      * @throws RuntimeException if there was no valid value before, and there is none now
      */
-    LiveValue<?> in(Configured application) {
+    LiveValue<?> in(ConfigPhase application) {
         LiveValues values = application.liveValues();
         return with(application.classes(), values::mapping, type -> values.property(name, type, defaultOrNull()));
     }

@@ -30,12 +30,12 @@ import io.quarkus.runtime.metrics.MetricsFactory;
  *
  * @param timers by name and tag
  */
-record NodeMetrics(RunningNode node, MetricsFactory factory, Map<String, MetricsFactory.TimeRecorder> timers) {
+record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, MetricsFactory.TimeRecorder> timers) {
 
     private static final String BYTES = "bytes";
     private static final String ROUND_TRIP = WorkTimes.Work.ROUND_TRIP.name();
 
-    NodeMetrics(RunningNode node, MetricsFactory factory) {
+    NodeMetrics(EmbeddedNode node, MetricsFactory factory) {
         this(node, factory, new ConcurrentHashMap<>());
     }
 

@@ -81,12 +81,12 @@ final class NodeStart {
     }
 
     /** Starts a node that has no application. */
-    static RunningNode start(Settings settings) {
+    static EmbeddedNode start(Settings settings) {
         return start(settings, DeclaredNames.NONE);
     }
 
     /** @throws ConfigurationException if a setting, or what it names, is the cause */
-    static RunningNode start(Settings settings, DeclaredNames declared) {
+    static EmbeddedNode start(Settings settings, DeclaredNames declared) {
         settings.globsWithIgnoredProfile().forEach(RaftConfigLog.LOG::profileOfGlobIgnored);
         NodeStart start = new NodeStart(settings, settings.nameRules(declared));
         try {
@@ -97,13 +97,13 @@ final class NodeStart {
         }
     }
 
-    private RunningNode startMember() {
+    private EmbeddedNode startMember() {
         if (MapDbLibrary.IS_MISSING) {
             throw wrong("follow", MapDbLibrary.HOW_TO_ADD + ", or set " + key("follow") + " to follow a store.");
         }
         DataDirectory directory = DataDirectory.of(settings.dataDir());
         cleanups.add(directory::release);
-        RunningNode node;
+        EmbeddedNode node;
         try {
             node = begin(directory);
         } catch (StoreDamagedException e) {
@@ -123,10 +123,10 @@ final class NodeStart {
         return node;
     }
 
-    private RunningNode startFollower() {
+    private EmbeddedNode startFollower() {
         NodeId name = settings.nodeId() != null ? settings.nodeId() : madeName();
         settings.given().unknown().forEach(it -> RaftConfigLog.LOG.unknownSetting(name.value(), it));
-        RunningNode node = FollowerStart.begin(settings, names, name, cleanups);
+        EmbeddedNode node = FollowerStart.begin(settings, names, name, cleanups);
         cleanups.replaceAllBy(node::close);
         await(node);
         if (!node.status().hasState()) {
@@ -137,7 +137,7 @@ final class NodeStart {
         return node;
     }
 
-    private RunningNode begin(DataDirectory directory) {
+    private EmbeddedNode begin(DataDirectory directory) {
         NodeThreads threads = new NodeThreads();
         cleanups.add(threads.lanes().close());
         EarlyCredentials early = new EarlyCredentials(settings.tls(), settings.nodeId());
@@ -172,7 +172,8 @@ final class NodeStart {
                 new SecureRandom());
         FileCredentials certificates = FileCredentials.in(credentials);
         Encryption encryption = new Encryption(name.value(), keyring, names, () -> shown(keys, raft.status()));
-        RunningNode node = new RunningNode(settings, directory::release, loop, threads, raft, encryption, times, certificates);
+        EmbeddedNode node = new EmbeddedNode(settings, directory::release, loop, threads, raft, encryption, times,
+                certificates);
         cleanups.replaceAllBy(node::close);
         if (certificates != null) {
             new CertificateUpkeep(name.value(), certificates, loop, threads.lanes().files(), transport::certificatesChanged)
@@ -298,7 +299,7 @@ final class NodeStart {
         }
     }
 
-    private void await(RunningNode node) {
+    private void await(EmbeddedNode node) {
         Mode mode = settings.mapping().startup().mode();
         long timeoutMillis = settings.mapping().startup().timeout().toMillis();
         if (mode == Mode.CAUGHT_UP) {
@@ -322,7 +323,7 @@ final class NodeStart {
     }
 
     /** Wrong credentials fail the start: otherwise an update would replace all instances by ones without values. */
-    private void awaitValuesIfAny(RunningNode node, FollowerNode follower, long timeoutMillis) {
+    private void awaitValuesIfAny(EmbeddedNode node, FollowerNode follower, long timeoutMillis) {
         if (settings.follow().isEmpty()) {
             return;
         }
@@ -339,7 +340,7 @@ final class NodeStart {
      * the node has every write that was acknowledged before. Then it goes on in any case: there may be no majority, and the
      * cause may have been another one.
      */
-    private void awaitCurrentValues(RunningNode node, String why) {
+    private void awaitCurrentValues(EmbeddedNode node, String why) {
         // With little CPU, the first connections may take longer than five seconds, at each start.
         long slowMillis = Math.min(ManagementFactory.getRuntimeMXBean().getUptime(),
                 settings.mapping().startup().timeout().toMillis());
@@ -350,7 +351,7 @@ final class NodeStart {
     }
 
     /** @param what the node waits for if it has a state */
-    private void awaitOrStop(RunningNode node, CompletionStage<Void> stage, String what, long timeoutMillis) {
+    private void awaitOrStop(EmbeddedNode node, CompletionStage<Void> stage, String what, long timeoutMillis) {
         CompletableFuture<Void> awaited = stage.toCompletableFuture().copy();
         // Quarkus stops a process only after its start has finished, so a waiting start is ended here.
         Thread stopping = new Thread(() -> awaited.completeExceptionally(new CancellationException(
@@ -367,7 +368,7 @@ final class NodeStart {
         }
     }
 
-    private void await(RunningNode node, CompletableFuture<Void> awaited, String what, long timeoutMillis) {
+    private void await(EmbeddedNode node, CompletableFuture<Void> awaited, String what, long timeoutMillis) {
         long startNanos = System.nanoTime();
         long waitMillis = SILENT_MILLIS;
         while (true) {

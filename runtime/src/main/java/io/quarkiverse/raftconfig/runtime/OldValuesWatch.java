@@ -18,7 +18,7 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.inject.Singleton;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.cluster.follow.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
@@ -41,17 +41,17 @@ final class OldValuesWatch {
     /** Code may read a value again at any time. */
     private static final Duration WHILE_OUTDATED = Duration.ofSeconds(30);
 
-    private final Running application;
-    private final RunningNode running;
+    private final ApplicationPhase application;
+    private final EmbeddedNode running;
     private final OldValues values;
     private final Executor workers;
     private final AtomicBoolean isDueSoon = new AtomicBoolean();
     private final AtomicBoolean isDueLater = new AtomicBoolean();
     private volatile List<StalePlace> reportedFailures = List.of();
 
-    OldValuesWatch(Running application, Executor workers) {
+    OldValuesWatch(ApplicationPhase application, Executor workers) {
         this.application = application;
-        this.running = application.booting().node();
+        this.running = application.sourcePhase().node();
         this.values = application.oldValues();
         this.workers = workers;
         values.follow(beans(Arc.container(), values.keepingClasses()));

@@ -32,7 +32,7 @@ public class PlannedChanges {
     }
 
     void begin(@Observes StartupEvent started) {
-        RunningNode node = RaftConfigHolder.runningOrNull();
+        EmbeddedNode node = RaftConfigHolder.runningOrNull();
         if (node == null || node.node().cluster() == null) {
             return;
         }

@@ -18,12 +18,12 @@ import io.quarkiverse.raftconfig.runtime.source.LiveValues;
  * outlives a reload of the application, so that a node that was left running can be stopped.
  */
 public final class RaftConfigHolder {
-    private static @Nullable RunningNode running;
+    private static @Nullable EmbeddedNode running;
 
     private RaftConfigHolder() {
     }
 
-    static synchronized void set(RunningNode node) {
+    static synchronized void set(EmbeddedNode node) {
         if (running != null) {
             throw new IllegalStateException("a node is already running in this process");
         }
@@ -33,20 +33,20 @@ public final class RaftConfigHolder {
     /**
      * @throws IllegalStateException if no node runs: while an AppCDS archive is created, or after the application has stopped
      */
-    static synchronized RunningNode running() {
+    static synchronized EmbeddedNode running() {
         if (running == null) {
             throw new IllegalStateException("no node of quarkus-raft-config is running in this process");
         }
         return running;
     }
 
-    static synchronized @Nullable RunningNode runningOrNull() {
+    static synchronized @Nullable EmbeddedNode runningOrNull() {
         return running;
     }
 
     /** Does nothing while an AppCDS archive is created: then no node runs. */
-    static void ifRunning(Consumer<RunningNode> step) {
-        RunningNode node = runningOrNull();
+    static void ifRunning(Consumer<EmbeddedNode> step) {
+        EmbeddedNode node = runningOrNull();
         if (node != null) {
             step.accept(node);
         }
@@ -89,7 +89,7 @@ public final class RaftConfigHolder {
 
     /** For extensions that read properties themselves. Only available once the configuration is complete. */
     public static LiveValues liveValues() {
-        return Objects.requireNonNull(running().configured(), "the configuration is not complete yet").liveValues();
+        return Objects.requireNonNull(running().configPhase(), "the configuration is not complete yet").liveValues();
     }
 
     /** The data directory of the running node; null if it has none, or a temporary one. */
@@ -99,15 +99,15 @@ public final class RaftConfigHolder {
 
     /** Stops the node, if one runs, within {@code shutdown.timeout}. Idempotent. */
     static void stop() {
-        RunningNode node;
+        EmbeddedNode node;
         synchronized (RaftConfigHolder.class) {
             node = running;
             running = null;
         }
         if (node != null) {
-            Booting booting = node.booting();
-            if (booting != null) {
-                booting.attempt().explainFailure();
+            SourcePhase sourcePhase = node.sourcePhase();
+            if (sourcePhase != null) {
+                sourcePhase.attempt().explainFailure();
             }
             node.close();
         }

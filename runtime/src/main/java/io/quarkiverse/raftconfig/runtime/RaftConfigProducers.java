@@ -17,10 +17,11 @@ import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
-import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.health.NodeHealth;
+import io.quarkiverse.raftconfig.runtime.answer.LocalChecks;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.runtime.schema.OldValues;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
@@ -59,7 +60,7 @@ public class RaftConfigProducers {
     @Produces
     @Singleton
     Schema schema() {
-        return application().booting().schema();
+        return application().sourcePhase().schema();
     }
 
     @Produces
@@ -113,14 +114,15 @@ public class RaftConfigProducers {
     @Produces
     @Singleton
     CallingThread callingThread() {
-        RunningNode node = RaftConfigHolder.running();
-        return new QuarkusCallingThread(application().configured().classes(), application().configured().name(), node.times());
+        EmbeddedNode node = RaftConfigHolder.running();
+        return new QuarkusCallingThread(application().configPhase().classes(), application().configPhase().name(),
+                node.times());
     }
 
     @Produces
     @Singleton
     ConfigClient client(Node node, LocalChecks checks, CallingThread thread) {
-        RunningNode running = RaftConfigHolder.running();
+        EmbeddedNode running = RaftConfigHolder.running();
         Settings settings = running.settings();
         WriteValidator validator = new WriteValidator(settings.writeLimits(), checks, running.encryption());
         ConfigClient client = new ConfigClient(node, validator, thread, settings.mapping().limits().watches(),
@@ -131,7 +133,7 @@ public class RaftConfigProducers {
 
     /** From the start on, the writes of followers must leave this application able to start. */
     void checkWritesOfFollowers(@Observes StartupEvent started, Instance<ConfigClient> client) {
-        RunningNode running = RaftConfigHolder.runningOrNull();
+        EmbeddedNode running = RaftConfigHolder.runningOrNull();
         FollowersPort port = running == null ? null : running.followersPort();
         if (port != null) {
             port.writer().set(client.get().writer());
@@ -158,10 +160,10 @@ public class RaftConfigProducers {
     @SuppressWarnings("unchecked")
     <T> LiveValue<T> liveValue(InjectionPoint point) {
         LiveValueSpec live = LiveValueSpec.of(point);
-        RunningNode node = RaftConfigHolder.runningOrNull();
-        Configured configured = node == null ? null : node.configured();
-        return (LiveValue<T>) (configured == null ? new LiveValueSpec.Lazy<>(() -> live.in(application().configured()))
-                : live.in(configured));
+        EmbeddedNode node = RaftConfigHolder.runningOrNull();
+        ConfigPhase configPhase = node == null ? null : node.configPhase();
+        return (LiveValue<T>) (configPhase == null ? new LiveValueSpec.Lazy<>(() -> live.in(application().configPhase()))
+                : live.in(configPhase));
     }
 
     @Produces
@@ -176,7 +178,7 @@ public class RaftConfigProducers {
         return new UniConfigStore(client);
     }
 
-    private static Running application() {
+    private static ApplicationPhase application() {
         return RaftConfigHolder.running().application();
     }
 }

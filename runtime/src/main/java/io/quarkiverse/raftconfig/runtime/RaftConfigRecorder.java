@@ -63,7 +63,7 @@ public class RaftConfigRecorder {
     /** Recorded at run time init: from now on the application's configuration is complete. */
     public void configurationIsComplete() {
         // This thread has the right class loader. The thread that first uses a bean may have another one.
-        RaftConfigHolder.ifRunning(node -> node.enter(Configured.of(Objects.requireNonNull(node.booting()),
+        RaftConfigHolder.ifRunning(node -> node.enter(ConfigPhase.of(Objects.requireNonNull(node.sourcePhase()),
                 ConfigProvider.getConfig().unwrap(SmallRyeConfig.class), Thread.currentThread().getContextClassLoader(),
                 VALIDATOR)));
     }
@@ -71,7 +71,7 @@ public class RaftConfigRecorder {
     /** Recorded after the configuration is complete: from now on, other nodes can ask this application about new values. */
     public void checksValues() {
         RaftConfigHolder.ifRunning(node -> {
-            Running running = Running.of(Objects.requireNonNull(node.configured()));
+            ApplicationPhase running = ApplicationPhase.of(Objects.requireNonNull(node.configPhase()));
             node.enter(running);
             running.answerOtherNodes();
         });
@@ -83,7 +83,7 @@ public class RaftConfigRecorder {
      */
     public void liveValue(String name, String type, boolean mapping, String defaultValue) {
         LiveValueSpec live = new LiveValueSpec(name, type, mapping, defaultValue);
-        require(name, type, () -> RaftConfigHolder.ifRunning(node -> live.in(Objects.requireNonNull(node.configured()))));
+        require(name, type, () -> RaftConfigHolder.ifRunning(node -> live.in(Objects.requireNonNull(node.configPhase()))));
     }
 
     /** As {@link #liveValue}, for an application that was built without a node. */
@@ -139,7 +139,7 @@ public class RaftConfigRecorder {
     private static final class StopListener implements ShutdownListener {
         @Override
         public void preShutdown(ShutdownNotification notification) {
-            RunningNode node = RaftConfigHolder.runningOrNull();
+            EmbeddedNode node = RaftConfigHolder.runningOrNull();
             if (node == null) {
                 notification.done();
             } else {
@@ -149,7 +149,7 @@ public class RaftConfigRecorder {
 
         @Override
         public void shutdown(ShutdownNotification notification) {
-            RaftConfigHolder.ifRunning(RunningNode::endWatchesAndTrials);
+            RaftConfigHolder.ifRunning(EmbeddedNode::endWatchesAndTrials);
             notification.done();
         }
     }

@@ -61,18 +61,18 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         LaunchMode launchMode = isTrue(context, INTEGRATION_TEST, false) ? LaunchMode.TEST : LaunchMode.current();
         Schema schema = Schema.of(Thread.currentThread().getContextClassLoader());
         Settings settings = SettingsReader.read(context, launchMode);
-        RunningNode node = NodeStart.start(settings,
+        EmbeddedNode node = NodeStart.start(settings,
                 schema.declaredNames(InternalNames::propertyOf, settings.mapping().application().orElse(null)));
         RaftConfigHolder.set(node);
         // Before the source exists, so that the application never sees a value that is protected.
         security.reportsTo(node.nameRules());
         SecuritySettingsInterceptor.readAll(context.iterateNames(), context::getValue);
         ConfigRecipe recipe = ConfigRecipe.of(builder);
-        Booting booting = Booting.of(node, schema, recipe, reads, context.getProfiles(),
+        SourcePhase sourcePhase = SourcePhase.of(node, schema, recipe, reads, context.getProfiles(),
                 notMapped(context, schema).and(name -> !recipe.ignores(name)),
                 isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true));
-        node.enter(booting);
-        RaftConfigSource source = booting.source();
+        node.enter(sourcePhase);
+        RaftConfigSource source = sourcePhase.source();
         security.guardsAgainst(source);
         listing.protects(source);
         return List.of(source, source.lastValues());

@@ -56,7 +56,7 @@ final class ShownState {
         });
     }
 
-    /** See {@link io.quarkiverse.raftconfig.cluster.node.trial.Application#tries}. */
+    /** See {@link io.quarkiverse.raftconfig.cluster.ask.Application#tries}. */
     void tries(Frame.@Nullable Try values) {
         if (values == null || values.changes() == null) {
             tried.end(stored());

@@ -9,11 +9,11 @@ import io.quarkiverse.raftconfig.properties.state.SeenState;
 
 /** Records whether the application has started with the values that it read, and explains a start that has failed. */
 final class StartAttempt {
-    private final RunningNode node;
+    private final EmbeddedNode node;
     /** Null once the start has succeeded: the state has a history, which would use memory. */
     private volatile @Nullable SeenState first;
 
-    StartAttempt(RunningNode node, SeenState first) {
+    StartAttempt(EmbeddedNode node, SeenState first) {
         this.node = node;
         this.first = first;
     }

@@ -5,10 +5,10 @@ package io.quarkiverse.raftconfig.runtime;
  *
  * <pre>
  * the node runs
- *   Booting      the config source exists, and Quarkus builds the configuration
- *   Configured   the configuration is complete, and live values can be created
- *   Running      writes are checked, and other nodes can ask the application
+ *   SourcePhase        the config source exists, and Quarkus builds the configuration
+ *   ConfigPhase        the configuration is complete, and live values can be created
+ *   ApplicationPhase   writes are checked, and other nodes can ask the application
  * </pre>
  */
-sealed interface StartPhase permits Booting, Configured, Running {
+sealed interface StartPhase permits SourcePhase, ConfigPhase, ApplicationPhase {
 }

@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.disk.FollowedState;
+import io.quarkiverse.raftconfig.cluster.disk.FollowerDirectory;
 import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
@@ -20,11 +20,11 @@ final class StateKeeper implements FollowerNode.Keeper {
     private final String nodeId;
     private final Loop loop;
     private final Executor files;
-    private final FollowedState directory;
+    private final FollowerDirectory directory;
     /** To be written; null if nothing has changed since the last write. */
     private @Nullable FeedStatus latest;
 
-    StateKeeper(String nodeId, Loop loop, Executor files, FollowedState directory) {
+    StateKeeper(String nodeId, Loop loop, Executor files, FollowerDirectory directory) {
         this.nodeId = nodeId;
         this.loop = loop;
         this.files = files;
@@ -59,7 +59,7 @@ final class StateKeeper implements FollowerNode.Keeper {
         try {
             StepWriter step = new StepWriter();
             step.begin(status.state());
-            directory.write(new FollowedState.Kept(status.cluster(), status.formerClusters(),
+            directory.write(new FollowerDirectory.Kept(status.cluster(), status.formerClusters(),
                     Bytes.wrap(step.next(Integer.MAX_VALUE)), confirmedAtMillis));
         } catch (IOException | RuntimeException e) {
             RaftConfigLog.LOG.followedStateNotKept(nodeId, String.valueOf(e.getMessage()));

@@ -31,7 +31,7 @@ final class TypedSecrets implements NodeListener {
         this.names = names;
     }
 
-    static void watch(RunningNode running, Schema schema) {
+    static void watch(EmbeddedNode running, Schema schema) {
         List<String> names = schema.declarations().stream().filter(it -> it.has(Trait.SECRET)).map(Declaration::name).distinct()
                 .filter(it -> !running.nameRules().isSecretByName(it)).toList();
         if (!names.isEmpty()) {

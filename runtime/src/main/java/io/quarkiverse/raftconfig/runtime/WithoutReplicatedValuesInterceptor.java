@@ -14,8 +14,8 @@ import io.smallrye.mutiny.unchecked.Unchecked;
 public class WithoutReplicatedValuesInterceptor {
     @AroundInvoke
     Object aroundInvoke(InvocationContext method) throws Exception {
-        RunningNode node = RaftConfigHolder.runningOrNull();
-        Booting booting = node == null ? null : node.booting();
-        return booting == null ? method.proceed() : booting.source().without(Unchecked.supplier(method::proceed));
+        EmbeddedNode node = RaftConfigHolder.runningOrNull();
+        SourcePhase sourcePhase = node == null ? null : node.sourcePhase();
+        return sourcePhase == null ? method.proceed() : sourcePhase.source().without(Unchecked.supplier(method::proceed));
     }
 }

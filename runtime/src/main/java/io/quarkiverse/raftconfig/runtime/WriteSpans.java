@@ -69,7 +69,7 @@ final class WriteSpans implements WriteTracer {
     }
 
     /** For the OpenTelemetry of the application, which may be switched off. */
-    static WriteSpans ofApplication(RunningNode node) {
+    static WriteSpans ofApplication(EmbeddedNode node) {
         return new WriteSpans(node.status().identity().nodeId().value(), node::isOnLoop, () -> {
             InstanceHandle<OpenTelemetry> handle = Arc.container().instance(OpenTelemetry.class);
             return handle.isAvailable() ? handle.get() : OpenTelemetry.noop();

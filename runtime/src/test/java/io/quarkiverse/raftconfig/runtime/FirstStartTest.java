@@ -44,7 +44,7 @@ class FirstStartTest {
 
         // then a node that nobody has named is alone, now and when it has data
         for (int i = 0; i < 2; i++) {
-            try (RunningNode alone = start(LaunchMode.DEVELOPMENT, members)) {
+            try (EmbeddedNode alone = start(LaunchMode.DEVELOPMENT, members)) {
                 assertThat(alone.status().voters()).isEqualTo(1);
                 assertThat(alone.status().notConnected()).isEmpty();
             }
@@ -55,7 +55,7 @@ class FirstStartTest {
     void saysThatItListensOnAnotherPortThanMembersSay() {
         int port = Ports.free();
         try (Logged logged = Logged.forOperators();
-                RunningNode node = start(LaunchMode.NORMAL, Map.of("node-id", "a", "members", "a=localhost:1",
+                EmbeddedNode node = start(LaunchMode.NORMAL, Map.of("node-id", "a", "members", "a=localhost:1",
                         "peer.port", String.valueOf(port)))) {
             assertThat(node.status().voters()).isEqualTo(1);
             assertThat(logged.messages()).anySatisfy(
@@ -63,7 +63,7 @@ class FirstStartTest {
         }
     }
 
-    private RunningNode start(LaunchMode launchMode, Map<String, String> settings) {
+    private EmbeddedNode start(LaunchMode launchMode, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.put("data-dir", directory.resolve("data").toString());
         return NodeStart.start(TestSettings.read(launchMode, all));

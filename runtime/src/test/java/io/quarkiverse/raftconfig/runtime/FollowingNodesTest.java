@@ -51,20 +51,20 @@ class FollowingNodesTest {
     @TempDir
     Path directory;
 
-    private final Deque<RunningNode> nodes = new ArrayDeque<>();
+    private final Deque<EmbeddedNode> nodes = new ArrayDeque<>();
     private int memberPort;
 
     @AfterEach
     void stopAll() {
-        nodes.forEach(RunningNode::close);
+        nodes.forEach(EmbeddedNode::close);
     }
 
     @Test
     void aFollowerNeedsATokenAndGetsEachChange() throws Exception {
         // given a member with a property, and a follower that has only a token
-        RunningNode member = startMember("orders.");
+        EmbeddedNode member = startMember("orders.");
         write(member, "greeting", "hello");
-        RunningNode follower = follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text()));
+        EmbeddedNode follower = follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text()));
 
         // then it has the property, and gets each change
         assertThat(follower.status().role()).isEqualTo(Role.OBSERVER);
@@ -74,7 +74,7 @@ class FollowingNodesTest {
 
         // and the member counts it, also for those who wait for all followers
         await().atMost(ONE_MINUTE).until(() -> member.node().followers().below().followers() == 1);
-        for (RunningNode node : List.of(member, follower)) {
+        for (EmbeddedNode node : List.of(member, follower)) {
             assertThat(node.node().awaitOnFollowers(2, 5000).toCompletableFuture().get(10, TimeUnit.SECONDS))
                     .isEqualTo(new Reply.Awaited(1, 0, 0));
         }
@@ -83,7 +83,7 @@ class FollowingNodesTest {
     @Test
     void aFollowerWithANameStartsWithItsOwnPropertiesAndGetsTheirChanges() throws Exception {
         // given a member of another application, with a shared and an own value
-        RunningNode member = startMember("%orders.");
+        EmbeddedNode member = startMember("%orders.");
         write(member, "%prod.greeting", "shared");
         write(member, "%orders.greeting", "own");
 
@@ -96,7 +96,7 @@ class FollowingNodesTest {
                 .withDefaultValue("quarkus.raft-config.health.readiness", "leader");
         try {
             SmallRyeConfig config = new RaftConfigBuilder().configBuilder(builder).build();
-            RunningNode follower = RaftConfigHolder.running();
+            EmbeddedNode follower = RaftConfigHolder.running();
 
             // then it has its own value, stays ready, and sees what it writes
             assertThat(config.getValue("greeting", String.class)).isEqualTo("own");
@@ -110,8 +110,8 @@ class FollowingNodesTest {
 
     @Test
     void aFollowerWritesThroughAMemberBelowTheAllowedPrefixes() throws Exception {
-        RunningNode member = startMember("orders.");
-        RunningNode follower = follow(memberPort, Map.of("node-id", "shop-1", "peer.secret", SECRET));
+        EmbeddedNode member = startMember("orders.");
+        EmbeddedNode follower = follow(memberPort, Map.of("node-id", "shop-1", "peer.secret", SECRET));
 
         // when it writes below the prefix, then both have the value, and the history names the follower
         assertThat(write(follower, "orders.limit", "5")).isInstanceOf(Outcome.Applied.class);
@@ -155,13 +155,13 @@ class FollowingNodesTest {
     @Test
     void aFollowerServesOthersAndStartsWithItsLastStateIfNobodyCanBeReached() throws Exception {
         // given a member, a follower with a data directory, and a follower of that one
-        RunningNode member = startMember("orders.");
+        EmbeddedNode member = startMember("orders.");
         write(member, "greeting", "hello");
         int port = Ports.free();
         Map<String, String> kept = Map.of("peer.secret", SECRET, "data-dir", directory.resolve("follower").toString(),
                 "followers.host", "127.0.0.1", "followers.port", String.valueOf(port));
-        RunningNode follower = follow(memberPort, kept);
-        RunningNode second = follow(port, Map.of("peer.secret", SECRET));
+        EmbeddedNode follower = follow(memberPort, kept);
+        EmbeddedNode second = follow(port, Map.of("peer.secret", SECRET));
         write(member, "greeting", "good morning");
         await().atMost(ONE_MINUTE).until(() -> "good morning".equals(value(second, "greeting")));
         await().atMost(ONE_MINUTE).until(() -> directory.resolve("follower/followed").toFile().exists());
@@ -169,7 +169,7 @@ class FollowingNodesTest {
         // when the member has stopped for good, and the follower restarts
         stop(member);
         stop(follower);
-        RunningNode restarted = follow(memberPort, kept);
+        EmbeddedNode restarted = follow(memberPort, kept);
 
         // then both show the last values, and report that nobody confirms them
         assertThat(value(restarted, "greeting")).startsWith("good morning");
@@ -195,7 +195,7 @@ class FollowingNodesTest {
     /** The settings of production may apply to all profiles. */
     @Test
     void aNodeWithoutANodeIdFollowsNobodyInATest() {
-        RunningNode node = start(Map.of("follow", "127.0.0.1:" + Ports.free(), "followers.port", "1"));
+        EmbeddedNode node = start(Map.of("follow", "127.0.0.1:" + Ports.free(), "followers.port", "1"));
         assertThat(node.status().role()).isEqualTo(Role.LEADER);
     }
 
@@ -208,7 +208,7 @@ class FollowingNodesTest {
     }
 
     /** As that of the application, without its rules for values. */
-    private static ConfigClient client(RunningNode node) {
+    private static ConfigClient client(EmbeddedNode node) {
         WriteValidator validator = new WriteValidator(node.settings().writeLimits(),
                 (name, value) -> List.of(), node.encryption());
         return new ConfigClient(node.node(), validator,
@@ -227,13 +227,13 @@ class FollowingNodesTest {
         return catchThrowableOfType(Refused.class, request::get).violations().get(0).message();
     }
 
-    private RunningNode startMember(String writable) {
+    private EmbeddedNode startMember(String writable) {
         memberPort = Ports.free();
         return start(Map.of("node-id", "a", "data-dir", directory.resolve("a").toString(), "peer.secret", SECRET,
                 "followers.host", "127.0.0.1", "followers.port", String.valueOf(memberPort), "followers.write", writable));
     }
 
-    private RunningNode follow(int port, Map<String, String> settings) {
+    private EmbeddedNode follow(int port, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.put("follow", "127.0.0.1:" + port);
         // Without it, a test does not follow.
@@ -241,23 +241,23 @@ class FollowingNodesTest {
         return start(all);
     }
 
-    private RunningNode start(Map<String, String> settings) {
-        RunningNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, settings));
+    private EmbeddedNode start(Map<String, String> settings) {
+        EmbeddedNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, settings));
         nodes.push(node);
         return node;
     }
 
-    private void stop(RunningNode node) {
+    private void stop(EmbeddedNode node) {
         nodes.remove(node);
         node.close();
     }
 
-    private static String value(RunningNode node, String name) {
+    private static String value(EmbeddedNode node, String name) {
         return node.node().state().get(name).map(Property::value).orElse("");
     }
 
     /** As {@code ConfigClient} does: with a key, so that it is done once. */
-    private static Outcome write(RunningNode through, String name, String value) throws Exception {
+    private static Outcome write(EmbeddedNode through, String name, String value) throws Exception {
         return through.node().propose(change(name, value, name + value), 5000).toCompletableFuture().get(10, TimeUnit.SECONDS);
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.disk.FollowedState;
+import io.quarkiverse.raftconfig.cluster.disk.FollowerDirectory;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -39,30 +39,30 @@ class FormerClustersTest {
     @TempDir
     Path directory;
 
-    private final Deque<RunningNode> nodes = new ArrayDeque<>();
+    private final Deque<EmbeddedNode> nodes = new ArrayDeque<>();
     private int followers;
 
     @AfterEach
     void stopAll() {
-        nodes.forEach(RunningNode::close);
+        nodes.forEach(EmbeddedNode::close);
     }
 
     @Test
     void afterRecoveriesEachMemberKnowsTheFormerClusters() throws Exception {
         // given a member that was recovered twice
         int port = Ports.free();
-        RunningNode first = member("a", port, Map.of());
+        EmbeddedNode first = member("a", port, Map.of());
         write(first, "hello");
         ClusterId oldest = cluster(first);
         stop(first);
         recover("a");
-        RunningNode second = member("a", port, Map.of());
+        EmbeddedNode second = member("a", port, Map.of());
         ClusterId old = cluster(second);
         stop(second);
         recover("a");
         int peerPort = Ports.free();
         int peerPortOfJoiner = Ports.free();
-        RunningNode member = member("a", port, Map.of("peer.port", String.valueOf(peerPort), "members",
+        EmbeddedNode member = member("a", port, Map.of("peer.port", String.valueOf(peerPort), "members",
                 "a=127.0.0.1:" + peerPort + ",b=127.0.0.1:" + peerPortOfJoiner));
 
         // then its followers learn both former clusters
@@ -70,7 +70,7 @@ class FormerClustersTest {
 
         // and so do those of a member that has joined since
         int portOfJoiner = Ports.free();
-        RunningNode joiner = member("b", portOfJoiner,
+        EmbeddedNode joiner = member("b", portOfJoiner,
                 Map.of("peer.port", String.valueOf(peerPortOfJoiner), "join", "127.0.0.1:" + peerPort));
         assertThat(learntFrom(portOfJoiner, joiner)).containsExactlyInAnyOrder(oldest, old);
     }
@@ -78,36 +78,36 @@ class FormerClustersTest {
     @Test
     void afterARestoreAMemberKnowsTheClusterOfTheBackup() throws Exception {
         // given a backup
-        RunningNode old = member("a", Ports.free(), Map.of());
+        EmbeddedNode old = member("a", Ports.free(), Map.of());
         write(old, "hello");
         ClusterId former = cluster(old);
         Backup backup = Backup.of(old.node().state(), former.toString(), "a", 0);
 
         // when it is restored into a new cluster, whose member restarts
         int port = Ports.free();
-        RunningNode member = member("b", port, Map.of());
+        EmbeddedNode member = member("b", port, Map.of());
         restore(backup, member);
         stop(member);
-        RunningNode restarted = member("b", port, Map.of());
+        EmbeddedNode restarted = member("b", port, Map.of());
 
         // then its followers learn the former cluster
         assertThat(learntFrom(port, restarted)).containsExactly(former);
     }
 
     /** The former clusters that a new follower keeps in its data directory. */
-    private List<ClusterId> learntFrom(int port, RunningNode member) throws IOException {
+    private List<ClusterId> learntFrom(int port, EmbeddedNode member) throws IOException {
         Path kept = directory.resolve("follower-" + ++followers);
-        RunningNode follower = start(Map.of("node-id", "follower", "peer.secret", SECRET, "data-dir", kept.toString(),
+        EmbeddedNode follower = start(Map.of("node-id", "follower", "peer.secret", SECRET, "data-dir", kept.toString(),
                 "follow", "127.0.0.1:" + port));
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> follower.node().state().revision() == member.node().state().revision());
         stop(follower);
-        try (FollowedState state = FollowedState.open(kept)) {
+        try (FollowerDirectory state = FollowerDirectory.open(kept)) {
             return Objects.requireNonNull(state.read()).formerClusters();
         }
     }
 
-    private RunningNode member(String id, int followersPort, Map<String, String> others) {
+    private EmbeddedNode member(String id, int followersPort, Map<String, String> others) {
         Map<String, String> settings = new HashMap<>(Map.of("node-id", id, "data-dir", directory.resolve(id).toString(),
                 "peer.secret", SECRET, "peer.host", "127.0.0.1", "followers.host", "127.0.0.1", "followers.port",
                 String.valueOf(followersPort)));
@@ -115,13 +115,13 @@ class FormerClustersTest {
         return start(settings);
     }
 
-    private RunningNode start(Map<String, String> settings) {
-        RunningNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, settings));
+    private EmbeddedNode start(Map<String, String> settings) {
+        EmbeddedNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, settings));
         nodes.push(node);
         return node;
     }
 
-    private void stop(RunningNode node) {
+    private void stop(EmbeddedNode node) {
         nodes.remove(node);
         node.close();
     }
@@ -131,7 +131,7 @@ class FormerClustersTest {
                 .isZero();
     }
 
-    private static void restore(Backup backup, RunningNode member) {
+    private static void restore(Backup backup, EmbeddedNode member) {
         Settings settings = member.settings();
         WriteValidator validator = new WriteValidator(settings.writeLimits(), (name, value) -> List.of(),
                 member.encryption());
@@ -140,11 +140,11 @@ class FormerClustersTest {
         new TestWrites.Restoring(client).restore(backup, false, Duration.ofSeconds(10)).await().atMost(Duration.ofSeconds(60));
     }
 
-    private static ClusterId cluster(RunningNode node) {
+    private static ClusterId cluster(EmbeddedNode node) {
         return Objects.requireNonNull(node.status().identity().clusterId());
     }
 
-    private static void write(RunningNode through, String value) throws Exception {
+    private static void write(EmbeddedNode through, String value) throws Exception {
         Transaction transaction = new Transaction("test", null, null,
                 List.of(new Transaction.Change("greeting", value, Expectation.none())));
         through.node().propose(transaction, 5000).toCompletableFuture().get(10, TimeUnit.SECONDS);

@@ -35,7 +35,7 @@ final class LocalNodes implements AutoCloseable {
 
     private final Path parent;
     private final String host;
-    private final SortedMap<String, RunningNode> nodes = new TreeMap<>();
+    private final SortedMap<String, EmbeddedNode> nodes = new TreeMap<>();
     private final SortedMap<String, Integer> ports = new TreeMap<>();
     private final Map<String, String> sharedSettings = new HashMap<>();
 
@@ -61,7 +61,7 @@ final class LocalNodes implements AutoCloseable {
     void found() throws Exception {
         var starters = Executors.newFixedThreadPool(MEMBERS.size());
         try {
-            Map<String, CompletableFuture<RunningNode>> starts = new TreeMap<>();
+            Map<String, CompletableFuture<EmbeddedNode>> starts = new TreeMap<>();
             for (String name : MEMBERS) {
                 starts.put(name, CompletableFuture.supplyAsync(() -> begin(name, name), starters));
             }
@@ -105,11 +105,11 @@ final class LocalNodes implements AutoCloseable {
     }
 
     /** The same without waiting: {@link #add} does. */
-    CompletableFuture<RunningNode> beginJoiner(String name, String other) {
+    CompletableFuture<EmbeddedNode> beginJoiner(String name, String other) {
         return CompletableFuture.supplyAsync(() -> begin(name, name, Map.of("join", address(other))));
     }
 
-    void add(String name, CompletableFuture<RunningNode> starting) throws Exception {
+    void add(String name, CompletableFuture<EmbeddedNode> starting) throws Exception {
         nodes.put(name, starting.get(60, TimeUnit.SECONDS));
     }
 
@@ -118,16 +118,16 @@ final class LocalNodes implements AutoCloseable {
         return host.contains(":") ? "[::1]:" + port : host + ":" + port;
     }
 
-    private RunningNode begin(String nodeId, String name) {
+    private EmbeddedNode begin(String nodeId, String name) {
         return begin(nodeId, name, Map.of("members",
                 MEMBERS.stream().map(member -> member + "=" + address(member)).collect(Collectors.joining(","))));
     }
 
-    private RunningNode begin(String nodeId, String name, Map<String, String> others) {
+    private EmbeddedNode begin(String nodeId, String name, Map<String, String> others) {
         return begin(LaunchMode.TEST, nodeId, name, others);
     }
 
-    private RunningNode begin(LaunchMode launchMode, String nodeId, String name, Map<String, String> others) {
+    private EmbeddedNode begin(LaunchMode launchMode, String nodeId, String name, Map<String, String> others) {
         Map<String, String> settings = new HashMap<>(Map.of("node-id", nodeId, "data-dir", directory(name).toString(),
                 "peer.host", host, "peer.port", String.valueOf(ports.get(name))));
         settings.putAll(sharedSettings);
@@ -142,7 +142,7 @@ final class LocalNodes implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.values().forEach(RunningNode::close);
+        nodes.values().forEach(EmbeddedNode::close);
     }
 
     Path directory(String name) {
@@ -185,7 +185,7 @@ final class LocalNodes implements AutoCloseable {
                 || (failure instanceof ExecutionException && failure.getCause() instanceof RequestFailedException);
     }
 
-    RunningNode node(String name) {
+    EmbeddedNode node(String name) {
         return Objects.requireNonNull(nodes.get(name), name);
     }
 }

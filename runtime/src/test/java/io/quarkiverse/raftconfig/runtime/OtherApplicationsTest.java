@@ -28,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.cluster.follow.Build;
-import io.quarkiverse.raftconfig.cluster.follow.Instances;
-import io.quarkiverse.raftconfig.cluster.follow.Outdated;
-import io.quarkiverse.raftconfig.cluster.node.trial.CheckingValues;
+import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.log.Logged;
@@ -50,10 +50,10 @@ class OtherApplicationsTest {
     @TempDir
     Path directory;
 
-    private final Deque<RunningNode> nodes = new ConcurrentLinkedDeque<>();
+    private final Deque<EmbeddedNode> nodes = new ConcurrentLinkedDeque<>();
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final List<String> unchecked = new CopyOnWriteArrayList<>();
-    private RunningNode member;
+    private EmbeddedNode member;
     private int memberPort;
 
     /** The application "shop" runs on the member. */
@@ -68,7 +68,7 @@ class OtherApplicationsTest {
 
     @AfterEach
     void stopAll() {
-        nodes.forEach(RunningNode::close);
+        nodes.forEach(EmbeddedNode::close);
     }
 
     @Test
@@ -98,9 +98,9 @@ class OtherApplicationsTest {
         // given a follower behind another one, and no other build on the member before
         assertThat(member.node().mayMeetOtherBuilds()).isFalse();
         int port = Ports.free();
-        RunningNode near = follow(memberPort, Map.of("peer.secret", SECRET, "followers.host", "127.0.0.1", "followers.port",
+        EmbeddedNode near = follow(memberPort, Map.of("peer.secret", SECRET, "followers.host", "127.0.0.1", "followers.port",
                 String.valueOf(port)));
-        RunningNode far = follow(port, Map.of("follow-token", FollowToken.of(SECRET).text()));
+        EmbeddedNode far = follow(port, Map.of("follow-token", FollowToken.of(SECRET).text()));
 
         // when both use old values, then the member counts them by name
         near.node().reportCondition(Instances.one("near", 0, Set.of("a"), List.of()));
@@ -137,10 +137,10 @@ class OtherApplicationsTest {
     @Test
     void anotherInstanceAnswersForOneThatStops() {
         // given two instances of an application, of which the one that is asked first stops
-        RunningNode first = follow(memberPort, Map.of("peer.secret", SECRET));
-        RunningNode second = follow(memberPort, Map.of("peer.secret", SECRET));
+        EmbeddedNode first = follow(memberPort, Map.of("peer.secret", SECRET));
+        EmbeddedNode second = follow(memberPort, Map.of("peer.secret", SECRET));
         AtomicBoolean isFirst = new AtomicBoolean(true);
-        for (RunningNode instance : List.of(first, second)) {
+        for (EmbeddedNode instance : List.of(first, second)) {
             runs(instance, "orders", values -> {
                 if (!isFirst.getAndSet(false)) {
                     return numbers(values);
@@ -177,7 +177,7 @@ class OtherApplicationsTest {
     @Test
     void aWriteThroughAFollowerIsCheckedByTheApplicationOfTheMembersToo() {
         // given a follower with another application
-        RunningNode follower = follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text()));
+        EmbeddedNode follower = follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text()));
         runs(follower, "orders", OtherApplicationsTest::numbers);
         awaitFollowers("orders");
 
@@ -199,7 +199,7 @@ class OtherApplicationsTest {
     @Test
     void aFollowerCanNotWriteWhatItsApplicationRejectsHoweverOftenItTries() {
         // given a follower that may write the names of its application
-        RunningNode follower = follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text()));
+        EmbeddedNode follower = follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text()));
         runs(follower, "orders", OtherApplicationsTest::numbers);
         runs(member, "shop", values -> CompletableFuture.completedFuture(List.of()));
         awaitFollowers("orders");
@@ -235,7 +235,7 @@ class OtherApplicationsTest {
                         .containsExactly(applications));
     }
 
-    private void runs(RunningNode node, String name, Function<Transaction, CompletionStage<List<Violation>>> problems) {
+    private void runs(EmbeddedNode node, String name, Function<Transaction, CompletionStage<List<Violation>>> problems) {
         node.node().runs(new CheckingValues() {
             @Override
             public Build build() {
@@ -250,11 +250,11 @@ class OtherApplicationsTest {
         });
     }
 
-    private Violation rejection(RunningNode through, String name, String value, boolean isDryRun) {
+    private Violation rejection(EmbeddedNode through, String name, String value, boolean isDryRun) {
         return catchThrowableOfType(Refused.class, () -> write(through, name, value, isDryRun)).violations().get(0);
     }
 
-    private void write(RunningNode through, String name, String value, boolean isDryRun) {
+    private void write(EmbeddedNode through, String name, String value, boolean isDryRun) {
         WriteValidator validator = new WriteValidator(through.settings().writeLimits(),
                 (any, other) -> List.of(), through.encryption());
         ConfigClient client = new ConfigClient(through.node(), validator,
@@ -265,15 +265,15 @@ class OtherApplicationsTest {
                 .indefinitely().verdicts().unchecked());
     }
 
-    private RunningNode follow(int port, Map<String, String> settings) {
+    private EmbeddedNode follow(int port, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.put("follow", "127.0.0.1:" + port);
         all.put("node-id", "follower");
         return start(all);
     }
 
-    private RunningNode start(Map<String, String> settings) {
-        RunningNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, settings));
+    private EmbeddedNode start(Map<String, String> settings) {
+        EmbeddedNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, settings));
         nodes.push(node);
         return node;
     }

@@ -37,7 +37,7 @@ class OutageTest {
     Path directory;
 
     private LocalNodes members;
-    private final Deque<RunningNode> followers = new ArrayDeque<>();
+    private final Deque<EmbeddedNode> followers = new ArrayDeque<>();
 
     @BeforeEach
     void choosePorts() {
@@ -46,7 +46,7 @@ class OutageTest {
 
     @AfterEach
     void stopAll() {
-        followers.forEach(RunningNode::close);
+        followers.forEach(EmbeddedNode::close);
         members.close();
     }
 
@@ -55,7 +55,7 @@ class OutageTest {
         // given a member that has restarted alone, and so is not ready
         foundAndStop();
         members.start("a", Map.of("health.readiness", "once"));
-        RunningNode member = members.node("a");
+        EmbeddedNode member = members.node("a");
         assertThat(Checks.ready(member)).startsWith("no leader is known");
 
         // when it has had a leader, and loses it before any probe has asked
@@ -76,7 +76,7 @@ class OutageTest {
         // given a member that is ready
         members.start("a", Map.of("health.readiness", "once"));
         members.write("a", "hello");
-        RunningNode member = members.node("a");
+        EmbeddedNode member = members.node("a");
         await().atMost(ONE_MINUTE).until(() -> Checks.ready(member).equals(Checks.UP));
 
         // when it can't write a snapshot
@@ -96,11 +96,11 @@ class OutageTest {
         members.start("a", serving());
 
         // when followers start
-        RunningNode once = follow(Map.of("health.readiness", "once"));
-        RunningNode byDefault = follow(Map.of());
+        EmbeddedNode once = follow(Map.of("health.readiness", "once"));
+        EmbeddedNode byDefault = follow(Map.of());
 
         // then they have its values, and know that nobody confirms them
-        for (RunningNode follower : List.of(once, byDefault)) {
+        for (EmbeddedNode follower : List.of(once, byDefault)) {
             assertThat(follower.status().revision()).isEqualTo(members.revision("a")).isPositive();
             assertThat(Checks.store(follower)).startsWith("no member has confirmed the values");
         }
@@ -111,7 +111,7 @@ class OutageTest {
     @Test
     void aFollowerCanStartWithItsDeployedValuesAndFollowsLater() {
         // when a follower may start without values, and finds no member
-        RunningNode follower;
+        EmbeddedNode follower;
         try (Logged logged = Logged.forOperators()) {
             follower = follow(Map.of("startup.mode", "best-effort", "startup.timeout", "200ms", "health.readiness", "once"));
             assertThat(logged.messages()).singleElement().asString().contains("deployed values", members.address(FEED));
@@ -149,13 +149,13 @@ class OutageTest {
         Map<String, String> wrong = new HashMap<>(right);
         wrong.put("data-dir", directory.resolve("wrong").toString());
         List.of(right, wrong).forEach(this::follow);
-        followers.forEach(RunningNode::close);
+        followers.forEach(EmbeddedNode::close);
         followers.clear();
 
         // when they restart, the first with a wrong secret
         wrong.put("peer.secret", "not " + SECRET);
-        RunningNode rejected = follow(wrong);
-        RunningNode accepted = follow(right);
+        EmbeddedNode rejected = follow(wrong);
+        EmbeddedNode accepted = follow(right);
 
         // then only the second becomes ready
         await().atMost(ONE_MINUTE).until(() -> Checks.ready(accepted).equals(Checks.UP));
@@ -166,7 +166,7 @@ class OutageTest {
     @Test
     void aCommandWithoutAClusterFoundsNoneAndCanRunTwice() {
         for (int i = 0; i < 2; i++) {
-            RunningNode command = NodeStart.start(TestSettings.read(LaunchMode.NORMAL, Map.of("startup.mode", "best-effort")));
+            EmbeddedNode command = NodeStart.start(TestSettings.read(LaunchMode.NORMAL, Map.of("startup.mode", "best-effort")));
             followers.push(command);
 
             assertThat(command.status().role()).isEqualTo(Role.OBSERVER);
@@ -185,7 +185,7 @@ class OutageTest {
                 members.address(FEED).replaceAll(".*:", ""));
     }
 
-    private RunningNode follow(Map<String, String> others) {
+    private EmbeddedNode follow(Map<String, String> others) {
         Map<String, String> settings = new HashMap<>(Map.of("follow", members.address(FEED), "peer.secret", SECRET));
         // Without it, a test does not follow.
         settings.put("node-id", "follower");

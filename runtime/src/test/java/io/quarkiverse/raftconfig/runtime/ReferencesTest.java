@@ -238,7 +238,7 @@ class ReferencesTest {
         state.publish();
     }
 
-    /** As {@link RaftConfigSourceFactory} and {@link RunningNode} do it, without a node. */
+    /** As {@link RaftConfigSourceFactory} and {@link EmbeddedNode} do it, without a node. */
     private SmallRyeConfig config(Map<String, String> file, NameRules rules) {
         SecuritySettingsInterceptor security = new SecuritySettingsInterceptor();
         RaftConfigSource source = new RaftConfigSource(States.seenIn(state), rules::isProtected, name -> false,

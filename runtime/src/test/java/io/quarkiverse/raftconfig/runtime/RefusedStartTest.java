@@ -69,7 +69,7 @@ class RefusedStartTest {
 
     @Test
     void ofADirectoryThatAnotherNodeUses() {
-        try (RunningNode first = NodeStart.start(TestSettings.read(LaunchMode.NORMAL, alone()))) {
+        try (EmbeddedNode first = NodeStart.start(TestSettings.read(LaunchMode.NORMAL, alone()))) {
             assertRefused(start(alone()), "quarkus.raft-config.data-dir", data().toString(), "in use");
             assertThat(first.node().status().degraded()).isNull();
         }

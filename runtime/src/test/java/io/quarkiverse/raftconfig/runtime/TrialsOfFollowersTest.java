@@ -23,10 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.node.Cluster;
-import io.quarkiverse.raftconfig.cluster.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
 import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;
@@ -47,9 +47,9 @@ class TrialsOfFollowersTest {
     @TempDir
     Path directory;
 
-    private final List<RunningNode> nodes = new ArrayList<>();
+    private final List<EmbeddedNode> nodes = new ArrayList<>();
     private final List<App> apps = new ArrayList<>();
-    private RunningNode member;
+    private EmbeddedNode member;
     private volatile boolean isBad;
 
     @BeforeEach
@@ -67,7 +67,7 @@ class TrialsOfFollowersTest {
 
     @AfterEach
     void stop() {
-        nodes.forEach(RunningNode::close);
+        nodes.forEach(EmbeddedNode::close);
     }
 
     @Test
@@ -131,8 +131,8 @@ class TrialsOfFollowersTest {
                 }));
     }
 
-    private RunningNode start(String application, Map<String, String> settings) {
-        RunningNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, new HashMap<>(settings)));
+    private EmbeddedNode start(String application, Map<String, String> settings) {
+        EmbeddedNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, new HashMap<>(settings)));
         nodes.add(node);
         App app = new App(application, node);
         apps.add(app);
@@ -142,11 +142,11 @@ class TrialsOfFollowersTest {
 
     private final class App implements CheckingValues {
         private final String name;
-        private final RunningNode node;
+        private final EmbeddedNode node;
         private volatile boolean tries;
         private volatile boolean hasTried;
 
-        App(String name, RunningNode node) {
+        App(String name, EmbeddedNode node) {
             this.name = name;
             this.node = node;
         }

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
-import io.quarkiverse.raftconfig.cluster.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
 import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;

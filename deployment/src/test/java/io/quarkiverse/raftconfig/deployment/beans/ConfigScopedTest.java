@@ -54,7 +54,7 @@ import io.quarkiverse.raftconfig.OnProperty;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.usage.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;

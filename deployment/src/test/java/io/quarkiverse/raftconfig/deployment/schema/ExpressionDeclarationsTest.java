@@ -12,7 +12,7 @@ import jakarta.validation.constraints.Size;
 import org.jboss.jandex.Index;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.usage.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkus.scheduler.Scheduled;
 import io.smallrye.config.PropertiesConfigSource;

@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
-import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.ask.Application;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
-import io.quarkiverse.raftconfig.cluster.follow.Instances;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.ReleasedData;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.node.feed.MemberFeed;
-import io.quarkiverse.raftconfig.cluster.node.trial.Application;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
@@ -51,6 +51,10 @@ import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
+import io.quarkiverse.raftconfig.runtime.answer.InquiryAnswers;
+import io.quarkiverse.raftconfig.runtime.answer.InquiryChecks;
+import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
+import io.quarkiverse.raftconfig.runtime.answer.LocalChecks;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
@@ -153,7 +157,8 @@ public final class WiredNode {
                 (delay, task) -> loop.schedule(delay.toMillis(), task));
         node.runs(new InTrials(
                 new LocalApplication(build, uses, answers,
-                        () -> CompletableFuture.completedFuture(Instances.of(1, node.state().revision())), shown, parts, null),
+                        () -> CompletableFuture.completedFuture(Instances.of(1, node.state().revision())), shown::tries, parts,
+                        null),
                 schema,
                 values, config));
         makePlannedChanges();
@@ -230,7 +235,7 @@ public final class WiredNode {
     /** What a bean gets that injects it. The producer finds its node in a static field, and needs no settings or threads. */
     @SuppressWarnings("NullAway")
     public ConfigSnapshot injectedSnapshot() {
-        RaftConfigHolder.set(new RunningNode(null, null, null, null, node, encryption, null, null));
+        RaftConfigHolder.set(new EmbeddedNode(null, null, null, null, node, encryption, null, null));
         try {
             return new RaftConfigProducers().snapshot();
         } finally {

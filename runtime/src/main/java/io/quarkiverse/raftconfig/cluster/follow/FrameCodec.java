@@ -7,11 +7,13 @@ import java.util.SortedMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Use;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
-import io.quarkiverse.raftconfig.cluster.usage.Verdict;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;

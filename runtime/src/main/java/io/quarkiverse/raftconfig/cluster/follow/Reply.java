@@ -4,8 +4,9 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.usage.Description;
-import io.quarkiverse.raftconfig.cluster.usage.Verdict;
+import io.quarkiverse.raftconfig.cluster.ask.model.Description;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
 /** The answer to a {@link Question}. */

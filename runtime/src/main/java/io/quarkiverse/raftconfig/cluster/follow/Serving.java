@@ -12,6 +12,9 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+
 /**
  * The followers that a node serves, by their connections. Not thread-safe.
  * <p>

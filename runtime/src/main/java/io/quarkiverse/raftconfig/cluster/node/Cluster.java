@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
-import io.quarkiverse.raftconfig.cluster.node.trial.Applications;
-import io.quarkiverse.raftconfig.cluster.node.trial.Checked;
+import io.quarkiverse.raftconfig.cluster.ask.Applications;
+import io.quarkiverse.raftconfig.cluster.ask.Checked;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;

@@ -7,13 +7,13 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
-import io.quarkiverse.raftconfig.cluster.follow.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.Application;
+import io.quarkiverse.raftconfig.cluster.ask.Checked;
+import io.quarkiverse.raftconfig.cluster.ask.Followers;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.follow.Verdicts;
-import io.quarkiverse.raftconfig.cluster.node.trial.Application;
-import io.quarkiverse.raftconfig.cluster.node.trial.Checked;
-import io.quarkiverse.raftconfig.cluster.node.trial.Followers;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;

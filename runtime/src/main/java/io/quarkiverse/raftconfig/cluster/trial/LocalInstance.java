@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.trial;
 
-import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 
 /**
  * The instance on this node.

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,15 @@ public final class Participant {
     public Participant(LocalInstance self, Predicate<List<String>> declares) {
         this.self = self;
         this.declares = declares;
+    }
+
+    /** Connections to the nodes below. From any thread. */
+    public interface Below {
+        /** In the order in which they are asked. */
+        List<Long> links();
+
+        /** Ignored if the connection has ended. */
+        void send(long link, Frame.Try frame, Consumer<Frame.Tried> answer);
     }
 
     /**

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.node.trial.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
 import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;

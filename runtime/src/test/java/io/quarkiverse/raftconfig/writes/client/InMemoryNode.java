@@ -18,10 +18,10 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
-import io.quarkiverse.raftconfig.cluster.follow.Verdicts;
-import io.quarkiverse.raftconfig.cluster.node.trial.Applications;
-import io.quarkiverse.raftconfig.cluster.node.trial.Checked;
+import io.quarkiverse.raftconfig.cluster.ask.Applications;
+import io.quarkiverse.raftconfig.cluster.ask.Checked;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.ports.Identity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;

@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.follow.Build;
-import io.quarkiverse.raftconfig.cluster.follow.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.Application;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.node.trial.Application;
-import io.quarkiverse.raftconfig.cluster.usage.Verdict;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;

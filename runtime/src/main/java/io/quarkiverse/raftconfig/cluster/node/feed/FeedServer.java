@@ -17,10 +17,12 @@ import java.util.function.Consumer;
 
 import org.jboss.logging.Logger;
 
-import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.ask.Application;
+import io.quarkiverse.raftconfig.cluster.ask.Followers;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Outdated;
 import io.quarkiverse.raftconfig.cluster.follow.Packets;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
@@ -29,8 +31,6 @@ import io.quarkiverse.raftconfig.cluster.follow.SubtreeSummary;
 import io.quarkiverse.raftconfig.cluster.follow.Ticket;
 import io.quarkiverse.raftconfig.cluster.follow.Timing;
 import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
-import io.quarkiverse.raftconfig.cluster.node.trial.Application;
-import io.quarkiverse.raftconfig.cluster.node.trial.Followers;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;

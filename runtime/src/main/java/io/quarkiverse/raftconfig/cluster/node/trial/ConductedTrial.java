@@ -12,13 +12,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cluster.follow.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.Tally;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.cluster.trial.Conductor;
 import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.cluster.trial.Participant;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -27,7 +28,7 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 public final class ConductedTrial {
     private final Loop loop;
     private final ParticipantHost participant;
-    private final ParticipantHost.Below below;
+    private final Participant.Below below;
     private final long trial;
     private final Conductor conductor;
     private final Values values;
@@ -59,7 +60,7 @@ public final class ConductedTrial {
     }
 
     /** @param builds all that read the properties, as far as this member knows */
-    public ConductedTrial(Loop loop, ParticipantHost participant, ParticipantHost.Below below, long trial,
+    public ConductedTrial(Loop loop, ParticipantHost participant, Participant.Below below, long trial,
             Supplier<? extends Collection<Build>> builds, Values values) {
         this.loop = loop;
         this.participant = participant;

@@ -10,12 +10,15 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.ask.Followers;
+import io.quarkiverse.raftconfig.cluster.ask.OtherMembers;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.FrameCodec;
+import io.quarkiverse.raftconfig.cluster.trial.Participant;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** The nodes below a member that conducts a trial: its followers, then the other members, and the leader last. Thread-safe. */
-public final class NodesBelow implements ParticipantHost.Below {
+public final class NodesBelow implements Participant.Below {
     /** More links than a node ever has to followers. */
     private static final long FIRST_MEMBER = 1L << 48;
     private static final long ANSWER_MILLIS = 2_000;

@@ -1,11 +1,9 @@
 package io.quarkiverse.raftconfig.cluster.node.trial;
 
-import java.util.List;
-import java.util.function.Consumer;
-
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.Tally;
@@ -33,15 +31,6 @@ public final class ParticipantHost {
     private boolean isTicking;
     private boolean isSampling;
 
-    /** Connections to the nodes below. From any thread. */
-    public interface Below {
-        /** In the order in which they are asked. */
-        List<Long> links();
-
-        /** Ignored if the connection has ended. */
-        void send(long link, Frame.Try frame, Consumer<Frame.Tried> answer);
-    }
-
     /**
      * @param node its name
      * @param number random
@@ -59,7 +48,7 @@ public final class ParticipantHost {
     }
 
     /** Handles a frame from the parent node, and passes it on. Returns the answer. */
-    public Frame.Tried onTry(Frame.Try request, Below below) {
+    public Frame.Tried onTry(Frame.Try request, Participant.Below below) {
         Participant.Reaction reaction;
         synchronized (this) {
             Participant present = participant;

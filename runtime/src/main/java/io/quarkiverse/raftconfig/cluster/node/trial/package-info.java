@@ -1,6 +1,7 @@
 /**
- * Asks the applications on all nodes about new values. {@link Applications} lets one instance of each build check them.
- * {@link ConductedTrial} and {@link ParticipantHost} carry out the two sides of a trial, whose algorithm is in {@code trial}.
+ * Carries out trials, whose algorithm is in {@code cluster.trial}. Start reading at {@link ConductedTrial}, on the member that
+ * has
+ * the write, and at {@link ParticipantHost}, on each node.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.cluster.node.trial;

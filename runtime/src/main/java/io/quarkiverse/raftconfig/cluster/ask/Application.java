@@ -1,0 +1,78 @@
+package io.quarkiverse.raftconfig.cluster.ask;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
+import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+
+/** The application on this node. */
+public interface Application {
+    /** The answer of a node that could not check the values. */
+    Reply NOT_CHECKED = new Reply.Failed(Reply.QuestionFailure.NO_LEADER, "the application can't check values now");
+
+    Build build();
+
+    /**
+     * Called on a loop, so it must not block.
+     *
+     * @param timeoutMillis how long the node that asks will wait
+     */
+    CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis);
+
+    /** Whether this instance needs a restart, and which of its beans have failed. Must not block. */
+    default CompletionStage<Instances> condition() {
+        return CompletableFuture.completedFuture(Instances.of(1, 0));
+    }
+
+    /** Whether it declares one of the properties with these {@code names}. Must not block. */
+    default boolean declares(List<String> names) {
+        return true;
+    }
+
+    /**
+     * Uses new values in place of the stored ones, until the next call. Must not block.
+     *
+     * @param values null to use stored values again
+     */
+    default void tries(Frame.@Nullable Try values) {
+    }
+
+    /**
+     * Finds out whether the application is well. Takes at most a few seconds.
+     *
+     * @param now when it begins
+     */
+    default CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
+        return CompletableFuture.completedFuture(new HealthSample(now, "can't try values", "", false));
+    }
+
+    /**
+     * Brings its beans and settings to a {@code revision} that this node has applied. Must not block.
+     *
+     * @return completes on any thread, with the places that have rejected values of that revision
+     */
+    default CompletableFuture<List<RejectedValues>> catchUpWith(long revision) {
+        return CompletableFuture.completedFuture(List.of());
+    }
+
+    /** Answers another node. Never fails. */
+    default CompletionStage<Reply> answer(Question.Check question, long timeoutMillis) {
+        // Whatever throws, also because the values can't be read.
+        return CompletableFuture.completedFuture(question)
+                .thenCompose(check -> check.inquiry() != null ? judge(check.inquiry(), timeoutMillis)
+                        : judge(Inquiry.ofValues(check.values()), timeoutMillis)
+                                .thenApply(it -> new Reply.Checked(it.problems())))
+                .handle((checked, failure) -> failure == null ? checked : NOT_CHECKED);
+    }
+}

@@ -1,0 +1,236 @@
+package io.quarkiverse.raftconfig.cluster.ask;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.FrameCodec;
+import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.raft.NodeId;
+
+/**
+ * The applications that read the properties: on the members, and on all followers. Members announce to each other which builds
+ * run on them and below them. So a write asks one instance of each, and nobody if there is only one build.
+ * <p>
+ * An application may be faulty, or in wrong hands. So it can delay and reject only a few writes, except those of its own
+ * names, {@code %application.x}. Thread-safe.
+ */
+public final class Applications {
+    static final long ANSWER_MILLIS_MAX = 1_000;
+    /** A build that did not answer in time is only asked about writes with its own names for so long. */
+    private static final long SILENT_MILLIS = 30_000;
+    /** More are not checked: they would have to be sent to every application. */
+    private static final int VALUES_BYTES_MAX = 1 << 20;
+    /** For one write, to all builds together. The builds that don't fit are not asked. */
+    private static final int SENT_BYTES_MAX = 32 << 20;
+
+    private static final long ANNOUNCE_MILLIS = 5_000;
+    /** Stands for the builds of a member until it announces them. An announcement always has the member's own build. */
+    private static final Set<Build> NOT_ANNOUNCED = Set.of(Build.UNKNOWN);
+
+    private final OtherMembers others;
+    private final OtherMembers checkers;
+    private final Supplier<Followers> followers;
+    private final Loop loop;
+    private volatile @Nullable Application own;
+    /** What the connected members have announced. */
+    private final ConcurrentMap<NodeId, Set<Build>> ofMembers = new ConcurrentSkipListMap<>();
+    private final Map<Build, Long> silentUntilMillis = new ConcurrentHashMap<>();
+    private final RejectionLimits rejections = new RejectionLimits();
+
+    /** @param checkers the same members, with a limit of their own: one write may ask them about a thousand builds */
+    public Applications(OtherMembers others, OtherMembers checkers, Supplier<Followers> followers, Loop loop) {
+        this.others = others;
+        this.checkers = checkers;
+        this.followers = followers;
+        this.loop = loop;
+    }
+
+    public void runs(Application application) {
+        own = application;
+        announce();
+    }
+
+    /** @param connected the other members */
+    public void connected(Set<NodeId> connected) {
+        ofMembers.keySet().retainAll(connected);
+        connected.forEach(member -> ofMembers.putIfAbsent(member, NOT_ANNOUNCED));
+        announce();
+    }
+
+    public void announced(NodeId member, List<Build> builds) {
+        Set<Build> before = ofMembers.put(member, Set.copyOf(builds));
+        if (before == null || before.equals(NOT_ANNOUNCED)) {
+            // It may have missed what this member has announced.
+            announce(member::equals);
+        }
+    }
+
+    public void announce() {
+        announce(member -> true);
+    }
+
+    private void announce(Predicate<NodeId> members) {
+        Application current = own;
+        if (current != null && !ofMembers.isEmpty()) {
+            Frame builds = new Frame.Builds(List.copyOf(Build.announced(followers.get().builds(), current.build())));
+            var unused = others.ask(members, FrameCodec.encode(builds), ANNOUNCE_MILLIS);
+        }
+    }
+
+    /** For another member: asks only this application, and those that follow this member. */
+    public CompletionStage<Reply> answer(Question.Check question, long timeoutMillis) {
+        Application current = own;
+        return current != null && current.build().equals(question.build()) ? current.answer(question, timeoutMillis)
+                : followers.get().ask(question, timeoutMillis);
+    }
+
+    /**
+     * As {@code Node.check}.
+     *
+     * @param isForFollower whether a follower writes: then the application on this node is asked too, and violations show only
+     *        which application rejects the value
+     */
+    public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isForFollower, boolean isDryRun,
+            long timeoutMillis) {
+        Build here = ownBuild();
+        // In the store of one application, a profile that nobody has belongs to another environment.
+        boolean reportsAbsent = !here.equals(Build.UNKNOWN)
+                && (followers.get() != Followers.NONE || here.profiles().contains(here.application()));
+        if (!isForFollower && !reportsAbsent && announced().allMatch(build -> own != null && build.equals(here))) {
+            return CompletableFuture.completedFuture(Checked.BY_NOBODY);
+        }
+        Inquiry asked = inquiry.get();
+        // A store has hundreds of builds, and most writes concern those of one application.
+        List<@Nullable String> profiles = asked.names().map(name -> Name.of(name).profile()).distinct().toList();
+        SortedSet<Build> builds = announced().filter(build -> profiles.stream().anyMatch(build::mayRead))
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (isForFollower || !here.equals(Build.UNKNOWN)) {
+            builds.add(here);
+        }
+        CheckRound round = new CheckRound(asked, builds, here, isForFollower);
+        SortedMap<Build, CompletableFuture<Reply>> replies = ask(round,
+                Math.min(ANSWER_MILLIS_MAX, Math.max(1, timeoutMillis / 2)));
+        return CompletableFuture.allOf(replies.values().toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
+            Checked checked = round.result(
+                    build -> replies.containsKey(build) ? replies.get(build).join() : Application.NOT_CHECKED,
+                    rejecting -> isDryRun || rejections.tryReject(loop.nowMillis(), rejecting));
+            return reportsAbsent ? new Checked(checked.violations(), checked.verdicts().alsoUnchecked(round.absent()))
+                    : checked;
+        });
+    }
+
+    private SortedMap<Build, CompletableFuture<Reply>> ask(CheckRound round, long timeoutMillis) {
+        SortedMap<Build, CompletableFuture<Reply>> replies = new TreeMap<>();
+        long askedMillis = loop.nowMillis();
+        long leftBytes = SENT_BYTES_MAX;
+        for (Map.Entry<Build, CheckRound.Part> entry : round.parts()) {
+            Build build = entry.getKey();
+            CheckRound.Part part = entry.getValue();
+            boolean mayAnswer = !build.equals(Build.UNKNOWN) && (!isSilent(build) || round.isOnlyOwner(build));
+            if (mayAnswer && part.values().length() <= VALUES_BYTES_MAX && part.bytes() <= leftBytes) {
+                leftBytes -= part.bytes();
+                replies.put(build, ask(new Question.Check(build, part.values(), part.inquiry()), timeoutMillis)
+                        .whenComplete((reply, failure) -> noteSilence(build, reply, askedMillis)));
+            }
+        }
+        return replies;
+    }
+
+    private void noteSilence(Build build, Reply reply, long askedMillis) {
+        long now = loop.nowMillis();
+        if (reply instanceof Reply.Checked) {
+            silentUntilMillis.remove(build);
+        } else if (now - askedMillis >= ANSWER_MILLIS_MAX / 2) {
+            silentUntilMillis.values().removeIf(until -> until < now);
+            silentUntilMillis.put(build, now + SILENT_MILLIS);
+        }
+    }
+
+    /** Whether an application with another name than the one on this node has {@code profile}. */
+    public boolean isProfileOfAnother(String profile) {
+        String here = ownBuild().application();
+        return announced().anyMatch(build -> build.profiles().contains(profile) && !build.application().equals(here));
+    }
+
+    /** The instance on this member, and those that follow it. Never fails. */
+    public CompletionStage<Frame.Census> census() {
+        Application here = own;
+        Frame.Census unknown = Frame.Census.of(Build.UNKNOWN, Instances.of(1, 0));
+        CompletionStage<Frame.Census> ofThis = here == null ? CompletableFuture.completedFuture(unknown)
+                : here.condition().handle((found, failure) -> failure == null ? Frame.Census.of(here.build(), found) : unknown);
+        return ofThis.thenCombine(followers.get().census(), (one, below) -> Frame.Census.sum(Stream.of(one, below)));
+    }
+
+    /** The {@link #census} of another member; empty if it has an earlier version, or does not answer. Never fails. */
+    public CompletionStage<Frame.Census> censusOf(NodeId member, long timeoutMillis) {
+        return others.ask(member::equals, FrameCodec.encode(Frame.Census.EMPTY), timeoutMillis)
+                .handle((answers, failure) -> failure == null && !answers.isEmpty()
+                        && FrameCodec.decode(answers.get(0)) instanceof Frame.Census census ? census : Frame.Census.EMPTY);
+    }
+
+    private Build ownBuild() {
+        Application here = own;
+        return here == null ? Build.UNKNOWN : here.build();
+    }
+
+    public SortedSet<Build> builds() {
+        return Stream.concat(announced(), Stream.of(ownBuild())).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The builds on all other nodes. Some occur several times. */
+    private Stream<Build> announced() {
+        return Stream.concat(followers.get().builds().stream(), ofMembers.values().stream().flatMap(Set::stream));
+    }
+
+    private boolean isSilent(Build build) {
+        Long until = silentUntilMillis.get(build);
+        return until != null && loop.nowMillis() < until;
+    }
+
+    /** Asks one instance of a build, wherever it runs. Never fails. */
+    public CompletableFuture<Reply> ask(Question.Check question, long timeoutMillis) {
+        Build build = question.build();
+        Application current = own;
+        boolean isHere = (current != null && current.build().equals(build)) || followers.get().builds().contains(build);
+        NodeId member = isHere ? null
+                : ofMembers.entrySet().stream().filter(it -> it.getValue().contains(build)).map(Map.Entry::getKey).findFirst()
+                        .orElse(null);
+        CompletionStage<Reply> reply = member == null ? answer(question, timeoutMillis)
+                : checkers.ask(member::equals, question, timeoutMillis)
+                        .thenApply(replies -> replies.isEmpty() ? Application.NOT_CHECKED : replies.get(0));
+        return orNotChecked(reply, timeoutMillis);
+    }
+
+    private CompletableFuture<Reply> orNotChecked(CompletionStage<Reply> reply, long timeoutMillis) {
+        CompletableFuture<Reply> inTime = reply.toCompletableFuture().copy();
+        Loop.unlessStopped(() -> {
+            Loop.Timer timer = loop.schedule(timeoutMillis, () -> inTime.complete(Application.NOT_CHECKED));
+            var unused = inTime.whenComplete((answer, failure) -> timer.cancel());
+        });
+        return inTime;
+    }
+
+}

@@ -1,0 +1,158 @@
+package io.quarkiverse.raftconfig.cluster.ask;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.raft.Bytes;
+
+/** The questions about one write: which builds get which of its names, and what their replies mean. Immutable. */
+final class CheckRound {
+    private static final int PROBLEMS_MAX = 20;
+    private static final int REASON_LENGTH_MAX = 500;
+
+    private final Inquiry inquiry;
+    private final SortedSet<Build> builds;
+    private final Build own;
+    private final boolean isForFollower;
+    /** For each profile in the write, the applications that have it. */
+    private final SortedMap<String, Set<String>> applicationsByProfile = new TreeMap<>();
+    private final SortedMap<Build, Part> parts = new TreeMap<>();
+
+    /**
+     * What one build is asked.
+     *
+     * @param values as {@link Inquiry#values}
+     */
+    record Part(Inquiry inquiry, Bytes values) {
+        /** An estimate. The values are sent twice, because an earlier version may pass the question on. */
+        long bytes() {
+            return 2L * values.length() + inquiry.names().mapToLong(String::length).sum();
+        }
+    }
+
+    /**
+     * @param builds at least those that may read one of the names, and {@code own}
+     * @param own of this member; {@link Build#UNKNOWN} while its application starts
+     * @param isForFollower as in {@link Applications#check}
+     */
+    CheckRound(Inquiry inquiry, SortedSet<Build> builds, Build own, boolean isForFollower) {
+        this.inquiry = inquiry;
+        this.builds = builds;
+        this.own = own;
+        this.isForFollower = isForFollower;
+        inquiry.names().flatMap(name -> Stream.ofNullable(Name.of(name).profile())).distinct()
+                .forEach(profile -> applicationsByProfile.put(profile,
+                        builds.stream().filter(build -> build.has(profile)).map(Build::application)
+                                .collect(Collectors.toSet())));
+        // Most builds get the same part, which is encoded once.
+        Map<List<String>, Optional<Part>> byProfiles = new HashMap<>();
+        for (Build build : builds) {
+            if (isForFollower || !build.equals(own) || build.equals(Build.UNKNOWN)) {
+                byProfiles.computeIfAbsent(applicationsByProfile.keySet().stream().filter(build::mayRead).toList(),
+                        profiles -> part(inquiry.concerning(build))).ifPresent(part -> parts.put(build, part));
+            }
+        }
+    }
+
+    private static Optional<Part> part(Inquiry inquiry) {
+        return inquiry.names().findAny().map(name -> new Part(inquiry, inquiry.values()));
+    }
+
+    /** By the builds that may read one of the names. The owners of names come first. */
+    List<Map.Entry<Build, Part>> parts() {
+        return parts.entrySet().stream().sorted(Comparator.comparing(
+                part -> applicationsByProfile.keySet().stream().noneMatch(profile -> ownsProfile(part.getKey(), profile))))
+                .toList();
+    }
+
+    /** Whether the write has own names of {@code build}, and none of another application. Then it may always reject it. */
+    boolean isOnlyOwner(Build build) {
+        return applicationsByProfile.keySet().stream().anyMatch(profile -> ownsProfile(build, profile))
+                && applicationsByProfile.keySet().stream()
+                        .allMatch(profile -> build.has(profile) || !PropertyName.canNameApplication(profile));
+    }
+
+    /** A profile of this member, such as {@code prod}, is shared. So is one of several applications, unless it names one. */
+    private boolean ownsProfile(Build build, String profile) {
+        if (own.has(profile) && !own.application().equals(profile)) {
+            return false;
+        }
+        Set<String> applications = applicationsByProfile.getOrDefault(profile, Set.of());
+        return build.has(profile) && (build.application().equals(profile) || applications.size() == 1);
+    }
+
+    /** The applications that have names in the write, but no running instance. A build of an earlier version may be any. */
+    List<String> absent() {
+        boolean areAllKnown = builds.stream().allMatch(it -> !it.profiles().isEmpty() || it.equals(Build.UNKNOWN));
+        return applicationsByProfile.entrySet().stream()
+                .filter(it -> areAllKnown && it.getValue().isEmpty() && PropertyName.canNameApplication(it.getKey()))
+                .map(Map.Entry::getKey).toList();
+    }
+
+    /**
+     * @param replies of each build in {@link #parts}
+     * @param mayReject whether one of these applications may reject a write of names that it does not own
+     */
+    Checked result(Function<Build, Reply> replies, Predicate<Collection<String>> mayReject) {
+        Set<Violation> violations = new LinkedHashSet<>();
+        SortedSet<String> rejecting = new TreeSet<>();
+        SortedSet<String> unchecked = new TreeSet<>();
+        SortedSet<String> partlyChecked = new TreeSet<>();
+        SortedMap<Build, Verdict> verdicts = new TreeMap<>();
+        boolean isBinding = false;
+        for (Build build : parts.keySet()) {
+            String application = PropertyName.printable(build.application());
+            verdicts.put(build, Verdict.NONE);
+            if (!(replies.apply(build) instanceof Reply.Checked checked)) {
+                unchecked.add(application);
+            } else if (checked.problems().isEmpty()) {
+                verdicts.put(build, isForFollower ? checked.verdict().withoutDetails() : checked.verdict());
+                if (!checked.verdict().isComplete()) {
+                    partlyChecked.add(application);
+                }
+            } else {
+                rejecting.add(application);
+                checked.problems().stream().limit(PROBLEMS_MAX).forEach(it -> violations.add(violation(build, it)));
+                isBinding |= build.equals(own) || isOnlyOwner(build);
+            }
+        }
+        boolean isAboutUsage = !inquiry.topic().includes(Inquiry.Topic.TYPES);
+        if (!rejecting.isEmpty() && (isAboutUsage || (!isBinding && !mayReject.test(rejecting)))) {
+            violations.clear();
+            unchecked.addAll(rejecting);
+        }
+        return new Checked(List.copyOf(violations), new Verdicts(List.copyOf(unchecked), List.copyOf(partlyChecked), verdicts));
+    }
+
+    private Violation violation(Build build, Reply.Problem problem) {
+        boolean hasOtherBuilds = builds.stream()
+                .anyMatch(it -> it.application().equals(build.application()) && !it.equals(build));
+        String reason = problem.reason().substring(0, Math.min(problem.reason().length(), REASON_LENGTH_MAX));
+        return new Violation(PropertyName.printable(problem.name()),
+                "can't be used by the application " + PropertyName.printable(build.application())
+                        + (hasOtherBuilds ? " (build " + PropertyName.printable(build.id()) + ")" : "")
+                        + (isForFollower ? "" : ": it " + reason));
+    }
+}

@@ -1,0 +1,66 @@
+package io.quarkiverse.raftconfig.cluster.ask;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.SubtreeSummary;
+import io.quarkiverse.raftconfig.cluster.trial.Participant;
+
+/** Nodes that follow. Its methods can be called from any thread. */
+public interface Followers extends Participant.Below {
+    Followers NONE = new Followers() {
+    };
+
+    /** How many follow this node, directly or through others, and the lowest revision among them. */
+    default SubtreeSummary below() {
+        return SubtreeSummary.NONE;
+    }
+
+    /** Those of them that use older values until they restart. Followers with an earlier version don't report that. */
+    default Outdated outdated() {
+        return Outdated.NONE;
+    }
+
+    /** Completes when all that are connected now show {@code revision}, or at the timeout. Never fails. */
+    default CompletionStage<Reply.Awaited> await(long revision, long timeoutMillis) {
+        return CompletableFuture.completedFuture(Reply.Awaited.NOBODY);
+    }
+
+    /** The builds of applications that follow this node, directly or through others. */
+    default SortedSet<Build> builds() {
+        return Collections.emptySortedSet();
+    }
+
+    /** The instances that follow this node, directly or through others. Never fails. */
+    default CompletionStage<Frame.Census> census() {
+        return CompletableFuture.completedFuture(Frame.Census.EMPTY);
+    }
+
+    /** Asks one instance of a build in {@link #builds}. Never fails. */
+    default CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
+        return CompletableFuture.completedFuture(Application.NOT_CHECKED);
+    }
+
+    /** To the nodes that follow this one directly. */
+    @Override
+    default List<Long> links() {
+        return List.of();
+    }
+
+    @Override
+    default void send(long link, Frame.Try frame, Consumer<Frame.Tried> answer) {
+    }
+
+    /** @param listener called now, and when {@link #builds} has changed. Replaces the last one */
+    default void onNewBuilds(Runnable listener) {
+    }
+}

@@ -1,0 +1,90 @@
+package io.quarkiverse.raftconfig.cluster.ask.model;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The running instances of one build, in a part of the tree.
+ *
+ * @param outdated those that need a restart
+ * @param outdatedNodes the names of the first {@link #LISTED_MAX} of these
+ * @param failed on how many instances each place can't use the present values; the first {@link #LISTED_MAX}
+ * @param rejectedNames for these places, the first {@link #LISTED_MAX} properties that they reject, without profiles
+ * @param startupValues by node, its {@code startup.values} unless that is {@code all}; the first {@link #LISTED_MAX}
+ */
+public record Instances(long count, long lowestRevision, Outdated outdated, List<String> outdatedNodes,
+        SortedMap<FailedPlace, Long> failed, SortedMap<FailedPlace, List<String>> rejectedNames,
+        SortedMap<String, String> startupValues) {
+
+    static final int LISTED_MAX = 20;
+
+    public Instances {
+        outdatedNodes = first(outdatedNodes);
+        failed = first(failed);
+        rejectedNames = new TreeMap<>(rejectedNames);
+        rejectedNames.replaceAll((place, names) -> first(names));
+        rejectedNames = first(rejectedNames);
+        startupValues = first(startupValues);
+    }
+
+    /** With what an earlier version reports. */
+    public Instances(long count, long lowestRevision, Outdated outdated, List<String> outdatedNodes,
+            SortedMap<FailedPlace, Long> failed) {
+        this(count, lowestRevision, outdated, outdatedNodes, failed, Collections.emptySortedMap(),
+                Collections.emptySortedMap());
+    }
+
+    private static List<String> first(List<String> all) {
+        return all.stream().sorted().distinct().limit(LISTED_MAX).toList();
+    }
+
+    private static <K, V> SortedMap<K, V> first(SortedMap<K, V> all) {
+        SortedMap<K, V> first = new TreeMap<>();
+        all.entrySet().stream().limit(LISTED_MAX).forEach(it -> first.put(it.getKey(), it.getValue()));
+        return Collections.unmodifiableSortedMap(first);
+    }
+
+    /** Instances of which nothing else is known. */
+    public static Instances of(long count, long lowestRevision) {
+        return new Instances(count, lowestRevision, Outdated.NONE, List.of(), Collections.emptySortedMap());
+    }
+
+    /** @param oldValues the names of which it uses older values until it restarts */
+    public static Instances one(String node, long revision, Collection<String> oldValues, Collection<FailedPlace> failed) {
+        SortedMap<FailedPlace, Long> counts = new TreeMap<>();
+        failed.forEach(place -> counts.put(place, 1L));
+        return new Instances(1, revision, Outdated.of(oldValues), oldValues.isEmpty() ? List.of() : List.of(node), counts);
+    }
+
+    /** The same, with these {@link #rejectedNames} and {@link #startupValues}. */
+    public Instances with(Map<FailedPlace, List<String>> names, Map<String, String> values) {
+        return new Instances(count, lowestRevision, outdated, outdatedNodes, failed, new TreeMap<>(names),
+                new TreeMap<>(values));
+    }
+
+    /** The same as a single instance. */
+    public Instances single(long revision) {
+        return one(outdatedNodes.stream().findFirst().orElse(""), revision, outdated.byName().keySet(), failed.keySet())
+                .with(rejectedNames, startupValues);
+    }
+
+    public Instances and(Instances other) {
+        SortedMap<FailedPlace, Long> both = new TreeMap<>(failed);
+        other.failed.forEach((place, instances) -> both.merge(place, instances, Long::sum));
+        SortedMap<FailedPlace, List<String>> names = new TreeMap<>(rejectedNames);
+        other.rejectedNames.forEach((place, more) -> names.merge(place, more, Instances::joined));
+        SortedMap<String, String> values = new TreeMap<>(startupValues);
+        values.putAll(other.startupValues);
+        return new Instances(count + other.count, Math.min(lowestRevision, other.lowestRevision), outdated.and(other.outdated),
+                joined(outdatedNodes, other.outdatedNodes), both, names, values);
+    }
+
+    private static List<String> joined(List<String> one, List<String> other) {
+        return Stream.concat(one.stream(), other.stream()).toList();
+    }
+}

@@ -1,0 +1,66 @@
+package io.quarkiverse.raftconfig.cluster.ask.model;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.name.Name;
+
+/**
+ * What the other applications have said about a write that none of them rejects.
+ *
+ * @param unchecked the applications that have no running instance, could not be asked, or did not answer in time
+ * @param partlyChecked the applications that have made only some of their checks
+ * @param byBuild has each build that may read one of the names; null if nobody was asked
+ */
+public record Verdicts(List<String> unchecked, List<String> partlyChecked, @Nullable SortedMap<Build, Verdict> byBuild) {
+
+    public static final Verdicts NOT_ASKED = new Verdicts(List.of(), List.of(), null);
+
+    public Verdicts {
+        unchecked = List.copyOf(unchecked);
+        partlyChecked = List.copyOf(partlyChecked);
+    }
+
+    public Verdicts alsoUnchecked(Collection<String> applications) {
+        return new Verdicts(Stream.concat(unchecked.stream(), applications.stream()).distinct().sorted().toList(),
+                partlyChecked, byBuild);
+    }
+
+    /** Applications that have not completed a {@code second} check of the same write count as partly checked. */
+    public Verdicts withGapsOf(Verdicts second) {
+        return second.byBuild == null ? this
+                : new Verdicts(unchecked, Stream.of(partlyChecked, second.partlyChecked, second.unchecked).flatMap(List::stream)
+                        .filter(application -> !unchecked.contains(application)).distinct().sorted().toList(), byBuild);
+    }
+
+    /** Whether all applications have made all their checks. */
+    public boolean areComplete() {
+        return byBuild != null && unchecked.isEmpty() && partlyChecked.isEmpty();
+    }
+
+    /** Of the builds that have answered for {@code name}. */
+    public SortedMap<Build, Finding> findings(String name) {
+        SortedMap<Build, Finding> findings = new TreeMap<>();
+        if (byBuild != null) {
+            byBuild.forEach((build, verdict) -> {
+                Finding finding = verdict.findings().get(name);
+                if (finding != null) {
+                    findings.put(build, finding);
+                }
+            });
+        }
+        return findings;
+    }
+
+    /** The builds that have the profile of {@code name}, whether they have answered or not. */
+    public List<Build> withProfileOf(String name) {
+        String profile = Name.of(name).profile();
+        return byBuild == null || profile == null ? List.of()
+                : byBuild.keySet().stream().filter(build -> build.has(profile)).toList();
+    }
+}

@@ -1,0 +1,103 @@
+package io.quarkiverse.raftconfig.cluster.disk;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.codec.ByteReader;
+import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.raft.codec.FieldCodec;
+import io.quarkiverse.raftconfig.raft.codec.MalformedException;
+
+/**
+ * The data directory of a follower. It has the last state, so that the next start does not need a node to follow. One
+ * file, which is replaced as a whole. For one thread.
+ */
+public final class FollowerDirectory implements AutoCloseable {
+    private static final String FILE = "followed";
+    private static final String NEW_FILE = "followed.new";
+    private static final int VERSION = 1;
+    private static final int CHECKSUM_BYTES = 4;
+
+    private final Disk disk;
+
+    private FollowerDirectory(Disk disk) {
+        this.disk = disk;
+    }
+
+    /**
+     * Creates the directory if it does not exist, and locks it.
+     *
+     * @throws IllegalStateException if that fails; the message is for an operator
+     */
+    public static FollowerDirectory open(Path directory) {
+        return new FollowerDirectory(DirectoryDisk.open(directory));
+    }
+
+    /**
+     * @param formerClusters which it has left
+     * @param state a whole step of {@code state.StepWriter}
+     * @param confirmedAtMillis when a member last confirmed that state, since 1970
+     */
+    public record Kept(ClusterId cluster, List<ClusterId> formerClusters, Bytes state, long confirmedAtMillis) {
+        public Kept {
+            formerClusters = List.copyOf(formerClusters);
+        }
+    }
+
+    /** Replaces the state. It is durable on return. */
+    public void write(Kept kept) throws IOException {
+        ByteWriter out = new ByteWriter().u8(VERSION).field(kept.cluster, FieldCodec::writeClusterId)
+                .all(kept.formerClusters, FieldCodec::writeClusterId).i64(kept.confirmedAtMillis).bytes(kept.state);
+        out.i32(Checksum.of(out.array(), 0, out.size()));
+        try (Disk.DiskFile file = disk.create(NEW_FILE)) {
+            file.write(0, ByteBuffer.wrap(out.array(), 0, out.size()));
+            file.force();
+        }
+        disk.rename(NEW_FILE, FILE);
+        disk.sync();
+    }
+
+    /**
+     * Returns null if there is none.
+     *
+     * @throws IOException if it is damaged, or can't be read
+     */
+    public @Nullable Kept read() throws IOException {
+        if (!disk.list().contains(FILE)) {
+            return null;
+        }
+        ByteBuffer bytes;
+        try (Disk.DiskFile file = disk.open(FILE)) {
+            bytes = ByteBuffer.allocate((int) file.size());
+            file.read(0, bytes);
+        }
+        int length = bytes.capacity() - CHECKSUM_BYTES;
+        if (length < 0 || Checksum.of(bytes.array(), 0, length) != bytes.getInt(length)) {
+            throw new IOException("its checksum is wrong");
+        }
+        try {
+            ByteReader in = new ByteReader(bytes.array());
+            int version = in.u8();
+            if (version != VERSION) {
+                throw new IOException("it has version " + version);
+            }
+            ClusterId cluster = FieldCodec.readClusterId(in);
+            List<ClusterId> formerClusters = in.all(2 * Long.BYTES, FieldCodec::readClusterId);
+            long confirmedAtMillis = in.i64();
+            return new Kept(cluster, formerClusters, in.bytes(), confirmedAtMillis);
+        } catch (MalformedException e) {
+            throw new IOException("its content is malformed", e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        disk.close();
+    }
+}

@@ -1,0 +1,205 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import jakarta.validation.Validator;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.runtime.answer.InquiryAnswers;
+import io.quarkiverse.raftconfig.runtime.answer.InquiryChecks;
+import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
+import io.quarkiverse.raftconfig.runtime.answer.LocalChecks;
+import io.quarkiverse.raftconfig.runtime.answer.TrialHealthMonitor;
+import io.quarkiverse.raftconfig.runtime.live.RunningConfig;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.ExtensionStart;
+import io.quarkiverse.raftconfig.runtime.schema.HeldValues;
+import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
+import io.quarkiverse.raftconfig.runtime.schema.Keepers;
+import io.quarkiverse.raftconfig.runtime.schema.NextStart;
+import io.quarkiverse.raftconfig.runtime.schema.OldValues;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.schema.Readers;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
+import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.ArcContainer;
+import io.quarkus.arc.InstanceHandle;
+import io.smallrye.config.SmallRyeConfig;
+
+/** The application can be asked about values: by writes on this node, by the HTTP API, and by other nodes. */
+record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Keepers keepers, HeldValues held, OldValues oldValues,
+        Shadows shadows,
+        HypotheticalConfig hypothetical) implements StartPhase {
+
+    static ApplicationPhase of(ConfigPhase configPhase) {
+        SourcePhase sourcePhase = configPhase.sourcePhase();
+        Schema schema = sourcePhase.schema();
+        SmallRyeConfig config = configPhase.config();
+        NameRules names = sourcePhase.node().nameRules();
+        SeenReads seen = sourcePhase.reads().reads();
+        Readers readers = new Readers(schema, config, sourcePhase.source(), seen, ApplicationPhase::extensions);
+        Keepers keepers = new Keepers(schema, seen, readers, configPhase.parts(),
+                new Keepers.Start(sourcePhase.attempt().first().hypothetical(), sourcePhase.earlyClasses(),
+                        config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames()));
+        PropertyUses uses = new PropertyUses(schema, seen, readers, names, configPhase.profiles(), configPhase.parts(),
+                keepers);
+        HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, sourcePhase.source(), sourcePhase.reads(),
+                sourcePhase.recipe(),
+                configPhase.classes());
+        OldValues oldValues = new OldValues(schema, uses, keepers, seen, hypothetical, sourcePhase.values().state());
+        Shadows shadows = new Shadows(config, sourcePhase.source(),
+                // Fault Tolerance is not live, and prefers its names in a fixed order.
+                name -> schema.effect(name) == Effect.LIVE ? names.namesOfSetting(name) : List.of());
+        Shadows.Winner tie = shadows.tie();
+        if (tie != null) {
+            RaftConfigLog.LOG.sameOrdinal(String.valueOf(tie.source()), tie.ordinal(), tie.name());
+        }
+        return new ApplicationPhase(configPhase, uses, keepers, new HeldValues(schema, uses, keepers, hypothetical), oldValues,
+                shadows,
+                hypothetical);
+    }
+
+    /** None if the application has stopped meanwhile. */
+    private static List<ExtensionStart> extensions() {
+        ArcContainer beans = Arc.container();
+        return beans == null ? List.of() : beans.listAll(ExtensionStart.class).stream().map(InstanceHandle::get).toList();
+    }
+
+    SourcePhase sourcePhase() {
+        return configPhase.sourcePhase();
+    }
+
+    LiveParts parts() {
+        return configPhase.parts();
+    }
+
+    /** Created on demand, because the application's validator is slow to create. */
+    LocalChecks checks(Validator validator) {
+        Schema schema = sourcePhase().schema();
+        DeclaredValues values = new DeclaredValues(schema, configPhase.config(), sourcePhase().recipe(), validator,
+                configPhase.classes());
+        RaftConfigSettings settings = sourcePhase().node().settings().mapping();
+        // With these settings the store is known to be shared, also while the other application is down.
+        boolean isShared = hasName() || settings.followers().settings();
+        return new LocalChecks(schema, uses, values,
+                new NextStart(schema, uses, hypothetical, values, new MappingValidator(() -> validator)),
+                profile -> isShared || sourcePhase().node().node().isProfileOfAnother(profile),
+                settings.followers().settings());
+    }
+
+    private boolean hasName() {
+        return sourcePhase().node().settings().mapping().application().isPresent();
+    }
+
+    Build build() {
+        return new Build(configPhase.name(), sourcePhase().schema().fingerprint(), configPhase.profiles());
+    }
+
+    Usages usages() {
+        return new Usages(sourcePhase().schema(), uses, oldValues, shadows, sourcePhase().node().nameRules());
+    }
+
+    /** Whether this instance needs a restart, and which of its beans have failed. May block. */
+    Instances condition() {
+        EmbeddedNode node = sourcePhase().node();
+        Map<FailedPlace, List<String>> failed = new HashMap<>();
+        parts().stale().forEach(stale -> failed
+                .computeIfAbsent(new FailedPlace(stale.place(), stale.reason()), place -> new ArrayList<>())
+                .addAll(stale.rejectedNames()));
+        StartupValues values = sourcePhase().values();
+        return Instances.one(node.id(), node.node().state().revision(), oldValues.find(name -> true).keySet(), failed.keySet())
+                .with(failed, values.areAll() ? Map.of() : Map.of(node.id(), values.setting()));
+    }
+
+    private InquiryChecks checksOf(Inquiry inquiry) {
+        return new InquiryChecks(inquiry, Arc.container().instance(LocalChecks.class).get(), usages(),
+                configPhase.profiles(),
+                hasName());
+    }
+
+    /** What beans and settings need to follow changes. */
+    RunningConfig forBeans() {
+        return new RunningConfig(sourcePhase().source(), sourcePhase().values().state(), configPhase.liveValues(),
+                sourcePhase().reads().reads(), keepers, held,
+                configPhase.classes());
+    }
+
+    /** From now on, other nodes can ask whether the application can use new values. */
+    void answerOtherNodes() {
+        SourcePhase sourcePhase = sourcePhase();
+        EmbeddedNode node = sourcePhase.node();
+        Build build = build();
+        Executor workers = task -> Arc.container().instance(CallingThread.class).get().others().execute(task);
+        InquiryAnswers answers = new InquiryAnswers(node.node(), node.encryption(), parts(), this::checksOf, workers,
+                node::later);
+        node.onNotifier(() -> {
+            node.node().runs(new LocalApplication(build, uses, answers,
+                    () -> CompletableFuture.completedFuture(this).thenApplyAsync(ApplicationPhase::condition, workers),
+                    sourcePhase.view()::tries, parts(),
+                    sourcePhase.values().areAll() ? TrialHealthMonitor.ofApplication(configPhase.liveValues()) : null));
+            Loop.unlessStopped(() -> TypedSecrets.watch(node, sourcePhase.schema()));
+        });
+    }
+
+    /** Called after the last observer of the start. From now on, counts reads, and notes when beans are created. */
+    void startHasEnded(Executor workers) {
+        SourcePhase sourcePhase = sourcePhase();
+        sourcePhase.attempt().succeeded();
+        uses.startHasEnded(task -> Loop.unlessStopped(() -> workers.execute(task)));
+        if (sourcePhase.values().areAll()) {
+            OldValuesWatch watch = new OldValuesWatch(this, workers);
+            sourcePhase.afterEachChange(watch::changed);
+            sourcePhase.node().onNotifier(() -> watch.changed(sourcePhase.view().now()));
+            if (sourcePhase.node().node().cluster() == null) {
+                watch.pollFailures();
+            }
+        } else if (sourcePhase.node().node().cluster() == null) {
+            // The application sees no changes, so one report is enough.
+            Loop.unlessStopped(() -> sourcePhase.node().node().reportCondition(condition()));
+        }
+        if (sourcePhase.node().node().cluster() == null) {
+            Loop.unlessStopped(() -> workers.execute(this::warmUpChecks));
+        }
+    }
+
+    /** The first check creates the validator and loads many classes, which can take longer than a member waits. */
+    private void warmUpChecks() {
+        List<Change> removals = Stream.<Predicate<Declaration>> of(Declaration::mapped, it -> it.has(Trait.SETTING))
+                .flatMap(kind -> sourcePhase().schema().declarations().stream().filter(kind).limit(1))
+                .map(it -> new Change(Schema.withoutWildcards(it.name()), null, Expectation.none())).toList();
+        try {
+            InquiryChecks checks = checksOf(Inquiry.of(Inquiry.Topic.NEXT_START, 0, removals));
+            checks.findingsAfterWrite();
+            checks.problemsOfNextStart(sourcePhase().node().clearState(), List.of());
+        } catch (RuntimeException e) {
+            // A command may have ended already.
+            RaftConfigLog.LOG.debugf("The checks were not warmed up: %s", e.getClass().getName());
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.runtime.schema.References;
+import io.quarkiverse.raftconfig.runtime.settings.PrefixNames;
+import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
+import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveValues;
+import io.quarkiverse.raftconfig.runtime.source.LogLevels;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.ConfigValidator;
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.SmallRyeConfig;
+
+/**
+ * The application's configuration is complete. Its cached names, the live values and the log levels follow each change.
+ *
+ * @param classes loads the application's classes
+ */
+record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader classes, LiveValues liveValues, LiveParts parts)
+        implements
+            StartPhase {
+
+    /**
+     * @param validator checks the constraints of live mappings
+     * @throws ConfigurationException if {@code config} has settings of this node that were not visible when the node started
+     */
+    static ConfigPhase of(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader classes, ConfigValidator validator) {
+        protectReferences(sourcePhase, config);
+        rejectLateSettings(sourcePhase, config);
+        Supplier<SeenState> state = sourcePhase.values().state();
+        LiveValues liveValues = new LiveValues(sourcePhase.source(), state, config, sourcePhase.recipe(), classes, validator);
+        LiveParts parts = new LiveParts(state, sourcePhase.node()::onNotifier, liveValues,
+                new LogLevels(config, sourcePhase.source()));
+        sourcePhase.afterEachChange(after -> {
+            var unused = parts.follow(after);
+        });
+        var unused = parts.follow(state.get());
+        return new ConfigPhase(sourcePhase, config, classes, liveValues, parts);
+    }
+
+    /** The name of the application. */
+    String name() {
+        return sourcePhase.node().settings().mapping().application()
+                .or(() -> config.getOptionalValue("quarkus.application.name", String.class)).orElse("application");
+    }
+
+    /** The profiles whose stored properties the application reads; the first one wins. */
+    List<String> profiles() {
+        return sourcePhase.source().profiles(config);
+    }
+
+    /**
+     * Finds the names to which settings refer. Those of security settings become protected. Warns if there are values of
+     * such names: an older version may have stored them.
+     */
+    private static void protectReferences(SourcePhase sourcePhase, SmallRyeConfig config) {
+        NameRules names = sourcePhase.node().nameRules();
+        SecuritySettingsInterceptor.readAll(config.getPropertyNames().iterator(), config::getConfigValue);
+        sourcePhase.source().protectedNamesChanged();
+        References.restrict(config, sourcePhase.source(), names, sourcePhase.schema());
+        String ignored = sourcePhase.node().node().state().visible().table().properties().keySet().stream()
+                .filter(name -> names.referringSetting(name) != null)
+                .map(name -> name + " by " + names.referringSetting(name)).collect(Collectors.joining(", "));
+        if (!ignored.isEmpty()) {
+            RaftConfigLog.LOG.referencesIgnored(sourcePhase.node().id(), ignored);
+        }
+        String ofLibraries = sourcePhase.node().node().state().visible().table().properties().keySet().stream()
+                .filter(names::isProtectedForLibrary)
+                .collect(Collectors.joining(", "));
+        if (!ofLibraries.isEmpty()) {
+            RaftConfigLog.LOG.securityOfLibrariesIgnored(sourcePhase.node().id(), ofLibraries);
+        }
+    }
+
+    private static void rejectLateSettings(SourcePhase sourcePhase, SmallRyeConfig config) {
+        // Otherwise a setting whose expression refers to a replicated property would seem to have been set too late.
+        sourcePhase.source().without(() -> SettingsReader.names().stream().map(config::getConfigValue).toList())
+                .forEach(setting -> rejectIfLate(setting, sourcePhase.node()));
+        PrefixNames.among(config.getPropertyNames().iterator())
+                .forEach(name -> rejectIfLate(config.getConfigValue(name), sourcePhase.node()));
+    }
+
+    /** Rejects a setting that has no effect, because it was not visible when the node started. */
+    private static void rejectIfLate(ConfigValue setting, EmbeddedNode node) {
+        boolean isDefault = setting.getConfigSourceOrdinal() == Integer.MIN_VALUE;
+        if (!isDefault && !Objects.equals(setting.getValue(), node.settings().initial().get(setting.getName()))) {
+            Path directory = node.settings().dataDir();
+            throw new ConfigurationException(setting.getName() + " is set in " + setting.getConfigSourceName()
+                    + ", which is read after the node has started, so it has no effect. Set it as a system property, as an "
+                    + "environment variable, in .env or in application.properties."
+                    + (directory == null || node.status().role() == Role.OBSERVER ? ""
+                            : " If this was the first start, empty " + directory.toAbsolutePath()
+                                    + " before the next one: the node may have founded a cluster without this setting."),
+                    Set.of(setting.getName()));
+        }
+    }
+}

@@ -1,0 +1,283 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.disk.LastStart;
+import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
+import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
+import io.quarkiverse.raftconfig.health.NodeHealth;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
+import io.quarkiverse.raftconfig.runtime.settings.Settings;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+
+/** A node with its threads, data directory and port. Thread-safe. */
+public final class EmbeddedNode implements NodeHealth, AutoCloseable {
+    private final Settings settings;
+    private final Runnable release;
+    private final VertxLoop loop;
+    private final NodeThreads threads;
+    private final Node node;
+    private final Encryption encryption;
+    private final LoopMonitor monitor;
+    private final WorkTimes times;
+    private final @Nullable FileCredentials certificates;
+    private volatile @Nullable ConfigClient client;
+    private volatile @Nullable FollowersPort followersPort;
+    private volatile LastStart lastStart = LastStart.in(null);
+    private volatile @Nullable StartPhase phase;
+    private volatile boolean stopping;
+    private volatile boolean settled;
+
+    /** @param release makes the data directory free when the node has stopped */
+    EmbeddedNode(Settings settings, Runnable release, VertxLoop loop, NodeThreads threads, Node node,
+            Encryption encryption, WorkTimes times, @Nullable FileCredentials certificates) {
+        this.settings = settings;
+        this.release = release;
+        this.loop = loop;
+        this.threads = threads;
+        this.node = node;
+        this.encryption = encryption;
+        this.times = times;
+        this.certificates = certificates;
+        this.monitor = new LoopMonitor(loop);
+        node.caughtUp().thenRun(() -> settled = true);
+    }
+
+    Node node() {
+        return node;
+    }
+
+    /** @param port closed when the node stops */
+    void servesAt(FollowersPort port) {
+        followersPort = port;
+    }
+
+    @Nullable
+    FollowersPort followersPort() {
+        return followersPort;
+    }
+
+    Encryption encryption() {
+        return encryption;
+    }
+
+    /** The stored state, with secrets in clear text: for the application only. */
+    ClearState clearState() {
+        return encryption.clear(node.state());
+    }
+
+    NameRules nameRules() {
+        return encryption.names();
+    }
+
+    Settings settings() {
+        return settings;
+    }
+
+    String id() {
+        return node.status().identity().nodeId().value();
+    }
+
+    /** The application is about to read its configuration. Unless {@link StartAttempt#succeeded} follows, it has failed. */
+    void applicationBegins(LastStart last) {
+        lastStart = last;
+        last.begin();
+    }
+
+    LastStart lastStart() {
+        return lastStart;
+    }
+
+    void enter(StartPhase next) {
+        phase = next;
+    }
+
+    /** Null before that phase. */
+    @Nullable
+    SourcePhase sourcePhase() {
+        if (phase instanceof SourcePhase sourcePhase) {
+            return sourcePhase;
+        }
+        ConfigPhase configPhase = configPhase();
+        return configPhase == null ? null : configPhase.sourcePhase();
+    }
+
+    /** Null before that phase. */
+    @Nullable
+    ConfigPhase configPhase() {
+        StartPhase now = phase;
+        return now instanceof ApplicationPhase running ? running.configPhase()
+                : now instanceof ConfigPhase configPhase ? configPhase : null;
+    }
+
+    /** @throws IllegalStateException before that phase */
+    ApplicationPhase application() {
+        if (phase instanceof ApplicationPhase running) {
+            return running;
+        }
+        throw new IllegalStateException("the configuration of the application is not complete yet");
+    }
+
+    /** Drops {@code task} if the node has stopped. */
+    void onNotifier(Runnable task) {
+        Loop.unlessStopped(() -> threads.lanes().notifier().execute(task));
+    }
+
+    /** Drops {@code task} if the node has stopped. */
+    void onFileThread(Runnable task) {
+        Loop.unlessStopped(() -> threads.lanes().files().execute(task));
+    }
+
+    /**
+     * The application begins to stop: the node is no longer ready. If the cluster would lose its majority, the stop waits as
+     * long as {@code shutdown.majority-timeout} allows.
+     *
+     * @param goOn continues the stop; called once, on any thread
+     */
+    void applicationStops(Runnable goOn) {
+        stopping = true;
+        Cluster cluster = node.cluster();
+        if (cluster == null) {
+            goOn.run();
+        } else {
+            cluster.delayStop(settings.mapping().shutdown().majorityTimeout().toMillis()).thenRun(goOn);
+        }
+    }
+
+    /** @param client client, whose watches and trials end when the application stops */
+    void usedBy(ConfigClient client) {
+        this.client = client;
+    }
+
+    /** Ends requests that would otherwise never end, and that the stop of the application might wait for. */
+    void endWatchesAndTrials() {
+        ConfigClient current = client;
+        if (current != null) {
+            current.endWatchesAndTrials();
+        }
+    }
+
+    int openWatches() {
+        ConfigClient current = client;
+        return current == null ? 0 : current.openWatches();
+    }
+
+    /** Runs {@code task} on the loop, where it must not block, after {@code delay}. */
+    void later(Duration delay, Runnable task) {
+        loop.schedule(delay.toMillis(), task);
+    }
+
+    WorkTimes times() {
+        return times;
+    }
+
+    boolean isOnLoop() {
+        FollowersPort port = followersPort;
+        return loop.isCurrent() || (port != null && port.isOnLoop());
+    }
+
+    @Nullable
+    FileCredentials certificates() {
+        return certificates;
+    }
+
+    @Override
+    public NodeStatus status() {
+        return node.status();
+    }
+
+    @Override
+    public long ageMillis() {
+        return node.ageMillis();
+    }
+
+    @Override
+    public boolean stopping() {
+        return stopping;
+    }
+
+    @Override
+    public Readiness readiness() {
+        return settings.readiness();
+    }
+
+    @Override
+    public boolean hasSettled() {
+        if (node instanceof FollowerNode follower && follower.hasWaitedEnough()) {
+            settled = true;
+        }
+        return settled;
+    }
+
+    @Override
+    public String startupValues() {
+        return settings.mapping().startup().values();
+    }
+
+    @Override
+    public Set<String> missingKeys() {
+        return encryption.missingKeys(node.state());
+    }
+
+    @Override
+    public boolean loopIsResponding() {
+        return monitor.isResponding();
+    }
+
+    /**
+     * Stops the node within {@code shutdown.timeout}. On return its threads have ended, its port is closed and its directory is
+     * free.
+     */
+    @Override
+    public void close() {
+        // An earlier interrupt is restored at the end. Now it would leave the directory locked until this process ends.
+        boolean interrupted = Thread.interrupted();
+        stopping = true;
+        endWatchesAndTrials();
+        FollowersPort port = followersPort;
+        if (port != null) {
+            port.close();
+        }
+        String nodeId = id();
+        long timeoutMillis = settings.mapping().shutdown().timeout().toMillis();
+        boolean inTime = false;
+        try {
+            node.stop(timeoutMillis).toCompletableFuture().get(timeoutMillis, TimeUnit.MILLISECONDS);
+            inTime = threads.awaitEnd(timeoutMillis);
+        } catch (TimeoutException | ExecutionException e) {
+            RaftConfigLog.LOG.debugf(e, "Node %s was stopped out of order", nodeId);
+        } catch (InterruptedException e) {
+            interrupted = true;
+        }
+        try {
+            loop.close();
+        } finally {
+            release.run();
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        if (inTime) {
+            RaftConfigLog.LOG.stopped(nodeId);
+        } else {
+            RaftConfigLog.LOG.stopTookTooLong(nodeId, timeoutMillis);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Singleton;
+
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
+import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
+import io.quarkiverse.raftconfig.runtime.source.Forms;
+import io.quarkiverse.raftconfig.runtime.source.OwnProperties;
+import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
+import io.quarkiverse.raftconfig.runtime.source.ReadsInterceptor;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.ArcContainer;
+import io.quarkus.arc.InjectableBean;
+
+/**
+ * The application builds its configuration, with the replicated properties as one source.
+ *
+ * @param view what the node has to show
+ * @param values what the application sees of that
+ * @param earlyClasses the classes of the beans that exist already, such as the filters of Quarkus REST
+ */
+record SourcePhase(EmbeddedNode node, Schema schema, ConfigRecipe recipe, ReadsInterceptor reads, ShownState view,
+        StartupValues values, RaftConfigSource source, StartAttempt attempt, Set<String> earlyClasses) implements StartPhase {
+
+    /**
+     * @param profiles that are active
+     * @param unlistedNames true for names that are hidden from the application
+     * @param expressions whether the application's configuration expands expressions
+     * @throws ConfigurationException if {@code startup.values} names a revision that this node does not have
+     */
+    static SourcePhase of(EmbeddedNode node, Schema schema, ConfigRecipe recipe, ReadsInterceptor reads, List<String> profiles,
+            Predicate<String> unlistedNames, boolean expressions) {
+        RaftConfigSettings settings = node.settings().mapping();
+        ShownState view = new ShownState(node.node(), node.encryption(), node::onNotifier);
+        StartupValues values = StartupValues.of(settings.startup().values(), view::now);
+        if (!values.areAll()) {
+            RaftConfigLog.LOG.valuesLeftOut(node.id(), values.setting());
+        }
+        Forms forms = new Forms(schema::isMap, schema::isMappedMap, schema::isSingle);
+        OwnProperties own = settings.application()
+                .map(name -> new OwnProperties(name, profiles, forms, node.nameRules()::namesOfSetting)).orElse(null);
+        RaftConfigSource source = new RaftConfigSource(values.state(), node.nameRules()::isProtected, unlistedNames, forms, own,
+                settings.ordinal(), expressions, node::onNotifier);
+        SeenState first = values.state().get();
+        List<String> unlisted = first.properties().keySet().stream().filter(unlistedNames).toList();
+        if (!unlisted.isEmpty()) {
+            RaftConfigLog.LOG.notMapped(node.id(), unlisted.size(), unlisted.get(0));
+        }
+        return new SourcePhase(node, schema, recipe, reads, view, values, source, new StartAttempt(node, first),
+                classesOfExistingBeans());
+    }
+
+    private static Set<String> classesOfExistingBeans() {
+        ArcContainer container = Arc.container();
+        return container == null ? Set.of()
+                : Stream.of(Singleton.class, ApplicationScoped.class).map(container::getActiveContext)
+                        .flatMap(it -> it.getState().getContextualInstances().keySet().stream())
+                        .filter(it -> it.getKind() == InjectableBean.Kind.CLASS)
+                        .flatMap(it -> Stream.<Class<?>> iterate(it.getBeanClass(), Objects::nonNull, Class::getSuperclass))
+                        .map(Class::getName).collect(Collectors.toSet());
+    }
+
+    /** Calls {@code listener} on the notifier thread after each change that the application sees. */
+    void afterEachChange(Consumer<SeenState> listener) {
+        if (values.areAll()) {
+            view.addListener(listener);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.quarkiverse.raftconfig.runtime.answer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.ask.model.Description;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
+import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.source.StalePlace;
+import io.quarkiverse.raftconfig.writes.StartAfterWrite;
+
+/**
+ * The checks of one {@link Inquiry} by the application on this node. They use the same code as its own writes. May block.
+ *
+ * @param profiles that are active; the first one wins
+ * @param hasName whether {@code quarkus.raft-config.application} is set
+ */
+public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, List<String> profiles, boolean hasName) {
+
+    private static final String PROTECTED = "is protected there. A setting of Quarkus must be in its schema, which needs "
+            + "quarkus.raft-config.live. Neither names.protected nor a security setting may have the name";
+    private static final String NOT_SECRET = "is a Secret there, but the members would store and show it in clear text. Add the name "
+            + "to quarkus.raft-config.names.secret on all nodes";
+
+    /** By types and constraints. The placeholder of a secret may have a problem too. */
+    List<Violation> problemsOfValues(ClearState state) {
+        List<Violation> problems = new ArrayList<>();
+        for (List<Change> branch : List.of(inquiry.changes(), inquiry.otherwise())) {
+            List<Change> changes = visible(branch);
+            HypotheticalState after = state.after(changes);
+            for (Change change : changes) {
+                String name = change.name();
+                if (change.value() != null && !isOverridden(name, after, state)) {
+                    checks.problemsWhereDeclared(name, change.value()).forEach(it -> problems.add(new Violation(name, it)));
+                }
+                if (change.value() != null && wouldBeRevealed(name)) {
+                    problems.add(new Violation(name, NOT_SECRET));
+                }
+            }
+        }
+        return problems;
+    }
+
+    /** Whether the application reads a lasting value of a stronger profile instead. Its removal checks this one. */
+    private boolean isOverridden(String name, HypotheticalState after, ClearState before) {
+        Name parsed = Name.of(name);
+        return profiles.stream().takeWhile(profile -> !profile.equals(parsed.profile()))
+                .map(profile -> Name.withProfile(profile, parsed.withoutProfile()))
+                .anyMatch(stronger -> after.find(stronger) != null && before.planOf(stronger) == null);
+    }
+
+    private boolean wouldBeRevealed(String name) {
+        return hasName && inquiry.topic().includes(Inquiry.Topic.NEW_VALUES) && usages.schema().isSecret(name)
+                && !inquiry.secrets().contains(name);
+    }
+
+    /** Whether the placeholder of a secret may be the cause. The real value may be fine. */
+    boolean isOfPlaceholder(Violation problem) {
+        return Stream.concat(inquiry.changes().stream(), inquiry.otherwise().stream())
+                .filter(it -> it.value() != null && isActive(it.name()) && inquiry.secrets().contains(it.name()))
+                .map(Change::name)
+                .anyMatch(name -> name.equals(problem.name()) || Name.of(name).withoutProfile().equals(problem.name()));
+    }
+
+    /** False if the write needs no check of the next start, and so no linearizable read. */
+    boolean mayPreventNextStart() {
+        return inquiry.topic().includes(Inquiry.Topic.NEXT_START)
+                && visible(inquiry.changes()).stream().anyMatch(checks::mayPreventNextStart);
+    }
+
+    /** @param unfit the problems of placeholders. With these, a whole mapping would fail, so they are left out */
+    public List<Violation> problemsOfNextStart(ClearState state, List<Violation> unfit) {
+        List<Change> changes = inquiry.changes().stream()
+                .filter(change -> unfit.stream().noneMatch(problem -> problem.name().equals(change.name()))).toList();
+        return new StartAfterWrite(checks).problems(changes, inquiry.isTemporary(), state);
+    }
+
+    /** Whether the write approves a proposal of earlier values that had problems when it was made: it may be a rollback. */
+    boolean mayGoBack(ClearState state) {
+        return inquiry.proposal() > 0 && visible(inquiry.changes()).stream().allMatch(change -> wasStored(change, state))
+                && new StartAfterWrite(checks).isProposedRollback(inquiry.proposal(), inquiry.changes(), inquiry.isTemporary(),
+                        state);
+    }
+
+    private boolean wasStored(Change change, ClearState state) {
+        return inquiry.secrets().contains(change.name()) || state.historyOf(change.name()).stream()
+                .map(revision -> revision.changes().get(0).before())
+                .anyMatch(before -> Objects.equals(change.value(), before == null ? null : before.value()));
+    }
+
+    Description describe() {
+        return usages.describe(checks.values());
+    }
+
+    /** How the application would use each name after the write. */
+    public SortedMap<String, Finding> findingsAfterWrite() {
+        SortedMap<String, Finding> findings = new TreeMap<>();
+        for (List<Change> branch : List.of(inquiry.otherwise(), inquiry.changes())) {
+            HypotheticalState after = usages.oldValues().after(visible(branch));
+            branch.stream().map(Change::name).filter(this::isActive)
+                    .forEach(name -> findings.put(name, finding(name, after, List.of())));
+        }
+        return findings;
+    }
+
+    /** How the application uses each name now. */
+    SortedMap<String, Finding> findingsNow(List<StalePlace> stale) {
+        SortedMap<String, Finding> findings = new TreeMap<>();
+        HypotheticalState stored = usages.oldValues().after(List.of());
+        inquiry.names().filter(this::isActive).forEach(name -> findings.put(name, finding(name, stored, stale)));
+        return findings;
+    }
+
+    private Finding finding(String name, HypotheticalState stored, List<StalePlace> stale) {
+        if (usages.names().isProtected(name)) {
+            return new Finding(Usage.UNUSED, false, hasName ? PROTECTED : null, PROTECTED, false, List.of());
+        }
+        Property property = stored.find(name);
+        Shadows.Winner winner = property == null ? null
+                : usages.shadows().winnerIn(stored, property, Name.of(name).withoutProfile());
+        Usage usage = usages.of(name, () -> stored, winner);
+        boolean isRead = inquiry.topic() == Inquiry.Topic.USAGE && winner != null && winner.is(name)
+                && usages.shadows().reaches(inquiry.revision()) && !usages.shadows().isTried(name);
+        List<FailedPlace> rejectedBy = !isRead ? List.of()
+                : stale.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
+                        .map(it -> new FailedPlace(it.place(), it.reason())).toList();
+        String whyUnknown = hasName ? checks.values().problemsOfName(name).stream().findFirst().orElse(null) : null;
+        return new Finding(usage, checks.needsRestart(name), whyUnknown, checks.whyUnused(name),
+                isRead && rejectedBy.isEmpty() && (usage.isUsed() || usage.ignoredBy().isEmpty()), rejectedBy);
+    }
+
+    private List<Change> visible(List<Change> changes) {
+        return changes.stream().filter(it -> isActive(it.name()) && !usages.names().isProtected(it.name())).toList();
+    }
+
+    /** False for plans too. */
+    private boolean isActive(String name) {
+        return !usages.uses().isOfInactiveProfile(name);
+    }
+}

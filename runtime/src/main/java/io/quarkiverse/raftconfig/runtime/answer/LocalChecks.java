@@ -1,0 +1,91 @@
+package io.quarkiverse.raftconfig.runtime.answer;
+
+import java.util.List;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.NextStart;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+
+/**
+ * Which values the application on this node can use: by its declarations, its reads and its next start.
+ *
+ * @param isProfileOfAnother for a profile that is not active here, whether it stands for another application
+ */
+public record LocalChecks(Schema schema, PropertyUses uses, DeclaredValues values, NextStart start,
+        Predicate<String> isProfileOfAnother, boolean storesSettingsOfOthers) implements ApplicationChecks {
+    @Override
+    public boolean isOfAnotherApplication(String name) {
+        String profile = possibleApplication(name);
+        return profile != null && isProfileOfAnother.test(profile);
+    }
+
+    /** The profile of {@code name} if it can stand for another application; otherwise null. */
+    private @Nullable String possibleApplication(String name) {
+        String profile = Name.of(name).profile();
+        return profile != null && uses.isOfInactiveProfile(name) && PropertyName.canNameApplication(profile) ? profile : null;
+    }
+
+    @Override
+    public List<String> problems(String name, String value) {
+        return isOfAnotherApplication(name) ? List.of() : values.problems(name, value);
+    }
+
+    @Override
+    public List<String> problemsWhereDeclared(String name, String value) {
+        // The store has accepted it before, perhaps for an application that is down now.
+        return possibleApplication(name) != null ? List.of() : values.problemsWhereDeclared(name, value);
+    }
+
+    @Override
+    public String elementAround(String name) {
+        return schema.elementAround(name);
+    }
+
+    @Override
+    public boolean mayPreventNextStart(Change change) {
+        return !isOfAnotherApplication(change.name()) && start.mayDependOn(change);
+    }
+
+    @Override
+    public List<Violation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
+        return start.problems(changes.stream().filter(it -> !isOfAnotherApplication(it.name())).toList(), before);
+    }
+
+    @Override
+    public @Nullable String whyUnused(String name) {
+        if (uses.isUseUnknown(name)) {
+            String similar = uses.nearest(name);
+            return "can't be checked: this instance has read more names than it records, and this one is not among them. "
+                    + (similar == null ? "Import through another instance, or without unused=reject"
+                            : "Did you mean " + similar + "?");
+        } else if (uses.effect(name) != Effect.UNUSED) {
+            return null;
+        }
+        SortedSet<String> early = uses.ignoredBy(name);
+        if (!early.isEmpty()) {
+            return "is only injected into " + early.first() + ", which is created before stored values are available. "
+                    + "Inject a Supplier there, or remove the property";
+        }
+        String nearest = uses.nearest(name);
+        return "is not used by this application. "
+                + (nearest == null ? "Correct or remove it" : "Did you mean " + nearest + "?");
+    }
+
+    @Override
+    public boolean needsRestart(String name) {
+        return !isOfAnotherApplication(InternalNames.propertyOf(name)) && uses.needsRestart(name);
+    }
+}

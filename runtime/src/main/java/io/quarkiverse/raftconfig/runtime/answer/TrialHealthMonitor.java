@@ -1,0 +1,103 @@
+package io.quarkiverse.raftconfig.runtime.answer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
+import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
+import io.quarkiverse.raftconfig.cluster.trial.Judge;
+import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.runtime.source.LiveValues;
+import io.quarkus.arc.Arc;
+
+/**
+ * During a trial, finds out from inside whether the application is well. It has a thread of its own, which exists only then: an
+ * application that hangs may have no other one left.
+ */
+public final class TrialHealthMonitor {
+    private static final long LOOK_SECONDS_MAX = 3;
+    private static final long THREAD_SECONDS = 10;
+
+    private final ExecutorService thread;
+    /** Whether the checks are running. A busy thread does not show that: it becomes idle a moment after they end. */
+    private final AtomicBoolean isJudging = new AtomicBoolean();
+    private final Supplier<List<Judge>> judges;
+
+    TrialHealthMonitor(ThreadFactory threads, Supplier<List<Judge>> judges) {
+        this.thread = new ThreadPoolExecutor(0, 1, THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+        this.judges = judges;
+    }
+
+    /** Asks each bean that is a {@link Judge}, and checks the live values. */
+    public static TrialHealthMonitor ofApplication(LiveValues values) {
+        Judge ofValues = new OfLiveValues(values);
+        return new TrialHealthMonitor(task -> NodeThreads.daemon("raft-config-trial", task),
+                () -> Stream.concat(Stream.of(ofValues), Arc.container().select(Judge.class).stream()).toList());
+    }
+
+    /** See {@link io.quarkiverse.raftconfig.cluster.ask.Application#sampleHealth}. */
+    CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
+        if (isJudging.getAndSet(true)) {
+            return CompletableFuture.completedFuture(hangs(now));
+        }
+        // The timeout completes a copy, because a future that is complete skips its action.
+        return CompletableFuture.supplyAsync(() -> judge(now, phase), thread)
+                .whenComplete((sample, failure) -> isJudging.set(false))
+                .copy().completeOnTimeout(hangs(now), LOOK_SECONDS_MAX, TimeUnit.SECONDS);
+    }
+
+    private static HealthSample hangs(long now) {
+        return new HealthSample(now, "its checks did not answer within " + LOOK_SECONDS_MAX + " seconds", "", false);
+    }
+
+    private HealthSample judge(long now, Phase phase) {
+        List<String> looksAt = new ArrayList<>();
+        String problem = null;
+        boolean hasSeenWork = false;
+        for (Judge judge : judges.get()) {
+            // Each of them must see what is usual.
+            String found = judge.problem(phase);
+            problem = problem == null ? found : problem;
+            looksAt.add(judge.looksAt());
+            hasSeenWork |= judge.hasSeenWork();
+        }
+        return new HealthSample(now, problem, looksAt.stream().sorted().collect(Collectors.joining(", ")), hasSeenWork);
+    }
+
+    /** Live values that keep an earlier value, because they can't be read any more. */
+    private static final class OfLiveValues implements Judge {
+        private final LiveValues values;
+        private long usual;
+
+        OfLiveValues(LiveValues values) {
+            this.values = values;
+        }
+
+        @Override
+        public String looksAt() {
+            return "live values";
+        }
+
+        @Override
+        public @Nullable String problem(Phase phase) {
+            long stale = values.stale().count();
+            if (phase == Phase.BEFORE) {
+                usual = stale;
+            }
+            return stale > usual ? "can't read a live value: its log has the reason" : null;
+        }
+    }
+}

@@ -1,0 +1,259 @@
+package io.quarkiverse.raftconfig.cluster.ask;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.sim.SimLoop;
+import io.quarkiverse.raftconfig.sim.VirtualTime;
+
+/** Which builds a member asks about a write, and which of their rejections count. */
+class ApplicationsTest implements Followers {
+    private final VirtualTime time = new VirtualTime();
+    private final List<Bytes> sent = new ArrayList<>();
+    private final OtherMembers others = (members, message, timeoutMillis) -> {
+        sent.add(message);
+        return CompletableFuture.completedFuture(List.of());
+    };
+    private final Applications applications = new Applications(others, others, () -> this, new SimLoop(time));
+    /** The builds that follow, and the names that each one rejects, whatever it is asked. */
+    private final SortedMap<Build, List<String>> rejected = new TreeMap<>();
+    private final List<Build> asked = new ArrayList<>();
+
+    @Test
+    void theRejectionsOfOneApplicationDoNotTurnOffTheChecksOfAnother() {
+        // given an application that has rejected ten writes, in two builds
+        rejects("orders", "limit");
+        rejected.put(new Build("orders", "2"), List.of("limit"));
+        rejects("billing");
+        assertRejected(10, "limit");
+
+        // then its next rejection does not count
+        assertAcceptedWithout(check("limit"), "orders");
+
+        // but that of another application does
+        rejects("billing", "limit");
+        assertThat(check("limit").violations()).extracting(Violation::message).anyMatch(it -> it.contains("billing"));
+
+        // and after ten minutes its own count again
+        rejects("billing");
+        time.passMillis(600_001);
+        assertRejected(10, "limit");
+    }
+
+    @Test
+    void aWriteThatSeveralApplicationsRejectCountsForOne() {
+        rejects("billing", "limit");
+        rejects("orders", "limit");
+
+        assertRejected(20, "limit");
+
+        assertAcceptedWithout(check("limit"), "billing", "orders");
+    }
+
+    @Test
+    void anApplicationCanAlwaysRejectItsOwnNames() {
+        // given many rejections of its own name, which use up nothing
+        rejects("orders", "%orders.limit");
+        assertRejected(200, "%orders.limit");
+        rejects("orders", "limit");
+        assertRejected(10, "limit");
+
+        // then it still rejects its own name, also among others
+        rejects("orders", "limit", "%orders.limit");
+        assertRejected(1, "limit", "%orders.limit");
+    }
+
+    @Test
+    void anOwnNameCountsOnlyIfTheWriteHasIt() {
+        // given an application that blames its own name for each write
+        rejects("orders", "%orders.limit");
+        assertRejected(10, "limit");
+
+        // then it can't block the names of others
+        for (String name : List.of("limit", "%billing.limit", "%orders-eu.limit")) {
+            assertAcceptedWithout(check(name), "orders");
+        }
+    }
+
+    @Test
+    void anApplicationThatChangesItsNameCanNotRejectEverything() {
+        for (int i = 0; i < 100; i++) {
+            rejected.clear();
+            rejects("name-" + i, "limit");
+            assertRejected(1, "limit");
+        }
+
+        rejected.clear();
+        rejects("another", "limit");
+        assertAcceptedWithout(check("limit"), "another");
+    }
+
+    @Test
+    void aLargeWriteIsSentToItsOwnerFirstAndNotToAll() {
+        // given 400 builds, of which the last one owns a value of nearly 1 MiB
+        for (int i = 100; i < 500; i++) {
+            rejects("app-" + i);
+        }
+
+        // when it is checked
+        Checked checked = check(List.of(new Change("%app-499.text", "x".repeat(1_040_000), Expectation.none())));
+
+        // then 32 MiB are sent, and the others are reported
+        assertThat(asked).hasSize(16).contains(new Build("app-499", "1"));
+        assertThat(checked.verdicts().unchecked()).hasSize(384).doesNotContain("app-499");
+
+        // but a small write reaches all
+        assertAcceptedWithout(check("limit"));
+    }
+
+    @Test
+    void onlyTheFirstAnnouncementOfAMemberIsAnswered() {
+        NodeId member = new NodeId("n2");
+        applications.runs(new Shop());
+        applications.connected(Set.of(member));
+        sent.clear();
+
+        for (int i = 0; i < 3; i++) {
+            applications.announced(member, List.of(new Build("shop", "1"), Build.UNKNOWN));
+        }
+
+        assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void nobodyOwnsTheNamesOfAnActiveProfile() {
+        // given an application with the name of the member's profile
+        applications.runs(new Shop());
+        rejects("staging", "%staging.limit");
+
+        // then its rejections are limited
+        assertRejected(10, "%staging.limit");
+        assertAcceptedWithout(check("%staging.limit"), "staging");
+
+        // but another build of the member's application owns its names
+        rejected.clear();
+        rejected.put(new Build("shop", "2"), List.of("%shop.limit"));
+        assertRejected(20, "%shop.limit");
+    }
+
+    @Test
+    void aNameWithAProfileOnlyReachesTheBuildsThatHaveIt() {
+        // given an application that rejects everything, and one with a parent profile
+        applications.runs(new Shop());
+        Build billing = new Build("billing-service", "1", List.of("staging", "billing"));
+        rejected.put(new Build("orders", "1", List.of("orders", "staging")), List.of("limit"));
+        rejected.put(billing, List.of());
+
+        // then the first is not asked about the names of the second
+        assertAcceptedWithout(check("%billing.limit"));
+        assertThat(asked).containsExactly(billing);
+
+        // and the second owns them, even if its problem is with another name
+        rejected.put(billing, List.of("missing"));
+        assertRejected(20, "%billing.limit");
+    }
+
+    @Test
+    void anApplicationCanNotBlockAWriteWithTheNamesOfAnother() {
+        rejects("orders", "%orders.limit");
+
+        assertRejected(10, "%orders.limit", "%billing.limit");
+
+        assertAcceptedWithout(check("%orders.limit", "%billing.limit"), "orders");
+    }
+
+    @Test
+    void anApplicationWithoutAnInstanceIsUnchecked() {
+        applications.runs(new Shop());
+
+        assertAcceptedWithout(check("%orders.limit", "%dev.limit", "%staging.limit", "%shop.limit"), "orders");
+    }
+
+    @Test
+    void aRejectionNamesTheBuildIfThereAreSeveral() {
+        rejected.put(new Build("orders", "0123456789abcdef", List.of("orders", "prod")), List.of("limit"));
+        rejected.put(new Build("orders", "fedcba9876543210", List.of("orders", "prod")), List.of());
+
+        assertThat(check("limit").violations()).containsExactly(new Violation("limit",
+                "can't be used by the application orders (build 0123456789ab-prod): it must be a number"));
+    }
+
+    @Test
+    void aBuildWithoutAVerdictHasCheckedInPart() {
+        rejects("orders");
+
+        assertThat(check("limit").verdicts().partlyChecked()).containsExactly("orders");
+    }
+
+    /** The application on the member, with the profile {@code staging}. */
+    private static final class Shop implements CheckingValues {
+        @Override
+        public Build build() {
+            return new Build("shop", "1", List.of("shop", "staging"));
+        }
+
+        @Override
+        public CompletionStage<List<Violation>> problems(Transaction values) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+
+    }
+
+    private static void assertAcceptedWithout(Checked checked, String... unchecked) {
+        assertThat(checked.violations()).isEmpty();
+        assertThat(checked.verdicts().unchecked()).containsExactly(unchecked);
+    }
+
+    private void rejects(String application, String... names) {
+        rejected.put(new Build(application, "1"), List.of(names));
+    }
+
+    private void assertRejected(int times, String... names) {
+        for (int i = 1; i <= times; i++) {
+            assertThat(check(names).violations()).as("write " + i).isNotEmpty();
+        }
+    }
+
+    private Checked check(String... names) {
+        return check(Arrays.stream(names).map(it -> new Change(it, "5", Expectation.none())).toList());
+    }
+
+    private Checked check(List<Change> changes) {
+        return applications.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, changes), false, false, 5_000).toCompletableFuture()
+                .join();
+    }
+
+    @Override
+    public SortedSet<Build> builds() {
+        return new TreeSet<>(rejected.keySet());
+    }
+
+    @Override
+    public CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
+        asked.add(question.build());
+        return CompletableFuture.completedFuture(new Reply.Checked(rejected.getOrDefault(question.build(), List.of()).stream()
+                .map(it -> new Reply.Problem(it, "must be a number")).toList()));
+    }
+}

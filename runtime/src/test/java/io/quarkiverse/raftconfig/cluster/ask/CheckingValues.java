@@ -1,0 +1,21 @@
+package io.quarkiverse.raftconfig.cluster.ask;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+
+/** An application that only looks at the new values, as one of an earlier version does. */
+public interface CheckingValues extends Application {
+    CompletionStage<List<Violation>> problems(Transaction values);
+
+    @Override
+    default CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+        return problems((Transaction) CommandCodec.decode(inquiry.values().toArray())).thenApply(
+                found -> new Reply.Checked(found.stream().map(it -> new Reply.Problem(it.name(), it.message())).toList()));
+    }
+}

@@ -1,0 +1,78 @@
+package io.quarkiverse.raftconfig.runtime.answer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
+import io.quarkiverse.raftconfig.cluster.trial.Judge;
+import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+
+/** A sample reports that the application hangs only if its checks have not returned. */
+class TrialHealthMonitorTest {
+    /** The monitor's thread waits until a test completes this. */
+    private final CompletableFuture<List<Judge>> judges = new CompletableFuture<>();
+    private final TrialHealthMonitor monitor = new TrialHealthMonitor(Thread::new, judges::join);
+
+    @Test
+    void aSampleCanBeginAsSoonAsThePreviousOneHasEnded() {
+        CompletionStage<HealthSample> second = sample().thenCompose(first -> sample());
+
+        judges.complete(List.of());
+
+        assertThat(second).succeedsWithin(ONE_MINUTE).extracting(HealthSample::problem).isNull();
+    }
+
+    @Test
+    void aSampleCanBeginAsSoonAsThePreviousOneHasFailed() {
+        CompletionStage<HealthSample> second = sample().exceptionallyCompose(failure -> sample());
+
+        judges.completeExceptionally(new IllegalStateException("a check throws"));
+
+        assertThat(second).failsWithin(ONE_MINUTE).withThrowableThat().withMessageContaining("a check throws");
+    }
+
+    @Test
+    @Tag("thorough")
+    void aCheckThatHangsIsReportedUntilItReturns() {
+        // given a sample that has timed out
+        HealthSample timedOut = sample().toCompletableFuture().join();
+        assertThat(timedOut.problem()).contains("did not answer");
+
+        // then the next one reports the same at once
+        assertThat(sample()).isCompletedWithValue(timedOut);
+
+        // until the check returns
+        judges.complete(List.of());
+        await().atMost(ONE_MINUTE).until(() -> sample().toCompletableFuture().join().problem() == null);
+    }
+
+    @Test
+    @Tag("thorough")
+    void samplesGoOnIfTheThreadStartsAfterTheTimeout() {
+        // given a sample that has timed out before its thread began to work
+        Semaphore start = new Semaphore(0);
+        TrialHealthMonitor late = new TrialHealthMonitor(task -> new Thread(() -> {
+            start.acquireUninterruptibly();
+            task.run();
+        }), List::of);
+        assertThat(late.sampleHealth(0, Phase.TRYING).toCompletableFuture().join().problem()).contains("did not answer");
+
+        // when the thread begins, then the application is well again
+        start.release();
+        await().atMost(ONE_MINUTE)
+                .until(() -> late.sampleHealth(0, Phase.TRYING).toCompletableFuture().join().problem() == null);
+    }
+
+    private CompletionStage<HealthSample> sample() {
+        return monitor.sampleHealth(0, Phase.TRYING);
+    }
+}
