@@ -630,6 +630,22 @@
             </properties>
         </profile>
         <profile>
+            <!-- With -Dit.test, nothing but those tests: ./mvnw verify -Dit.test=FailureIT -pl integration-tests/cluster -am -->
+            <id>chosen-integration-tests</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <excludedGroups/>
+                <skipThorough>false</skipThorough>
+                <test>none</test>
+                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+            </properties>
+        </profile>
+        <profile>
             <!-- See the profile of the same name in integration-tests/cluster. -->
             <id>long</id>
             <properties>
@@ -733,16 +749,6 @@
                 <test>none</test>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
                 <it.test>KeycloakIT</it.test>
-                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Nothing but DeploymentIT: ./mvnw verify -Pfollowers -pl integration-tests/cluster -am -->
-            <id>followers</id>
-            <properties>
-                <test>none</test>
-                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>DeploymentIT</it.test>
                 <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
             </properties>
         </profile>

@@ -18,7 +18,6 @@
         <module>secured</module>
         <module>starts</module>
         <module>live</module>
-        <module>flags</module>
         <module>twins</module>
         <module>cluster</module>
         <module>benchmarks</module>

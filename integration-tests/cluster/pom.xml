@@ -31,8 +31,7 @@
         <!-- If it is set, replicas run this native executable of the same application instead. -->
         <cluster.executable/>
         <cluster.store>${project.basedir}/../../store/target/quarkus-app/quarkus-run.jar</cluster.store>
-        <cluster.orders-app>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</cluster.orders-app>
-        <cluster.flags-app>${project.basedir}/../flags/target/quarkus-app/quarkus-run.jar</cluster.flags-app>
+        <cluster.orders>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</cluster.orders>
         <cluster.app-for-archive>${project.basedir}/../app/target/app-for-archive/quarkus-run.jar</cluster.app-for-archive>
         <cluster.next-version>${project.basedir}/../app/target/next-version/quarkus-run.jar</cluster.next-version>
     </properties>
@@ -93,7 +92,7 @@
                         <cluster.app>${cluster.app}</cluster.app>
                         <cluster.store>${cluster.store}</cluster.store>
                         <cluster.live>${project.basedir}/../live/target/quarkus-app/quarkus-run.jar</cluster.live>
-                        <cluster.flags-app>${cluster.flags-app}</cluster.flags-app>
+                        <cluster.orders>${cluster.orders}</cluster.orders>
                         <cluster.executable>${cluster.executable}</cluster.executable>
                         <cluster.app-for-archive>${cluster.app-for-archive}</cluster.app-for-archive>
                         <cluster.next-version>${cluster.next-version}</cluster.next-version>
@@ -168,19 +167,6 @@
                 <dependency>
                     <groupId>io.quarkiverse.raftconfig</groupId>
                     <artifactId>quarkus-raft-config-it-live</artifactId>
-                    <version>${project.version}</version>
-                    <type>pom</type>
-                    <scope>provided</scope>
-                    <exclusions>
-                        <exclusion>
-                            <groupId>*</groupId>
-                            <artifactId>*</artifactId>
-                        </exclusion>
-                    </exclusions>
-                </dependency>
-                <dependency>
-                    <groupId>io.quarkiverse.raftconfig</groupId>
-                    <artifactId>quarkus-raft-config-it-flags</artifactId>
                     <version>${project.version}</version>
                     <type>pom</type>
                     <scope>provided</scope>
@@ -302,9 +288,8 @@
             </activation>
             <properties>
                 <cluster.executable>${project.basedir}/../app/target/shop-runner</cluster.executable>
-                <cluster.orders-app>${project.basedir}/../orders/target/orders-runner</cluster.orders-app>
+                <cluster.orders>${project.basedir}/../orders/target/orders-runner</cluster.orders>
                 <cluster.store>${project.basedir}/../../store/target/store-runner</cluster.store>
-                <cluster.flags-app>${project.basedir}/../flags/target/flags-runner</cluster.flags-app>
             </properties>
         </profile>
         <profile>
@@ -421,22 +406,6 @@
                                 <kubernetes.directory>${kubernetes.directory}</kubernetes.directory>
                                 <kubernetes.stops>${kubernetes.stops}</kubernetes.stops>
                                 <cluster.ledger>${project.basedir}/../ledger/target</cluster.ledger>
-                            </systemPropertyVariables>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- The shop, and another application that follows it: see the profile of the same name in the parent POM. -->
-            <id>followers</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                        <configuration>
-                            <systemPropertyVariables>
-                                <cluster.orders>${cluster.orders-app}</cluster.orders>
                             </systemPropertyVariables>
                         </configuration>
                     </plugin>

@@ -9,7 +9,7 @@
     </parent>
     <artifactId>quarkus-raft-config-it-orders</artifactId>
     <name>Quarkus Raft Config - Integration Tests - Orders</name>
-    <description>A second small application, which follows the shop in the demo and in DeploymentIT</description>
+    <description>A service with feature flags and without MapDB, which follows the shop</description>
 
     <dependencies>
         <!-- It needs no HTTP API of its own. -->
@@ -24,6 +24,10 @@
         <dependency>
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-smallrye-health</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-elytron-security-properties-file</artifactId>
         </dependency>
 
         <!-- Makes Maven build it first. Only the build of the application uses it. -->

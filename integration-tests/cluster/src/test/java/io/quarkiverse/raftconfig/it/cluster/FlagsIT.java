@@ -36,7 +36,8 @@ class FlagsIT {
         // No instance runs that could reject this one.
         write("broken", "120%");
         for (Replica instance : orders) {
-            instance.useApp(Path.of(System.getProperty("cluster.flags-app")));
+            instance.useApp(Path.of(System.getProperty("cluster.orders")));
+            instance.set("quarkus.raft-config.application", "orders");
             instance.start();
         }
         orders.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));

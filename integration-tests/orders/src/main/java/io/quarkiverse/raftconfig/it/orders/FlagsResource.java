@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.it.flags;
+package io.quarkiverse.raftconfig.it.orders;
 
 import java.util.Base64;
 import java.util.BitSet;
