@@ -44,8 +44,8 @@ import io.quarkiverse.raftconfig.properties.state.VisibleState;
 class ArchitectureTest {
     private static final String ROOT = "io.quarkiverse.raftconfig";
 
-    /** The JDK, the null annotations, and the message interface: everywhere. */
-    private static final List<String> EVERYWHERE = List.of("java..", "org.jspecify..", ROOT + ".log");
+    /** The JDK, the null annotations, the message interface, and the time limits unless their group comes later. */
+    private static final List<String> EVERYWHERE = List.of("java..", "org.jspecify..", ROOT + ".log", ROOT + ".cluster");
 
     /** Each group uses only those before it. */
     private static final List<String> GROUPS = List.of("raft", "properties", "cluster", "writes", "runtime");
@@ -70,7 +70,7 @@ class ArchitectureTest {
         arrows.put(".raft", List.of());
         arrows.put(".raft.codec", List.of(ours("raft"), "javax.crypto.."));
         arrows.put(".properties", List.of());
-        arrows.put(".cluster", List.of());
+        arrows.put(".cluster", List.of(ROOT));
         arrows.put(".properties.state", List.of(ROOT, ours("properties.name"), "org.pcollections.."));
         arrows.put(".properties.name", List.of());
         arrows.put(".cluster.ask.model", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"),

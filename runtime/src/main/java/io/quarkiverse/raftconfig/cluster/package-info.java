@@ -8,6 +8,7 @@
  * <li>{@code follow} is the algorithm of followers, which are not members;
  * <li>{@code trial} is the algorithm that tries values before they are written.
  * </ul>
+ * {@link io.quarkiverse.raftconfig.cluster.TimeLimits} says how long a node waits for others.
  * Only {@code disk} and {@code wire} touch files and sockets, so the same node runs in a process and in a simulation.
  */
 @NullMarked

@@ -9,6 +9,7 @@ import jakarta.json.JsonObject;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.trial.Judge;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ManagedContext;
@@ -21,14 +22,15 @@ public class ReadinessJudge implements Judge {
     /** The name of the checks of this extension. */
     private static final String OWN = "raft-config";
     private static final String GROUP = "trial";
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final SmallRyeHealthReporter reporter;
+    private final Duration timeout;
     /** The checks for trials, as of the last call. */
     private List<String> own = List.of();
 
-    ReadinessJudge(SmallRyeHealthReporter reporter) {
+    ReadinessJudge(SmallRyeHealthReporter reporter, TimeLimits limits) {
         this.reporter = reporter;
+        this.timeout = Duration.ofSeconds(limits.sampleSeconds());
     }
 
     @Override
@@ -37,8 +39,8 @@ public class ReadinessJudge implements Judge {
         // Without it, checks with request-scoped beans would fail.
         context.activate();
         try {
-            SmallRyeHealth readiness = reporter.getReadinessAsync().await().atMost(TIMEOUT);
-            SmallRyeHealth group = reporter.getHealthGroupAsync(GROUP).await().atMost(TIMEOUT);
+            SmallRyeHealth readiness = reporter.getReadinessAsync().await().atMost(timeout);
+            SmallRyeHealth group = reporter.getHealthGroupAsync(GROUP).await().atMost(timeout);
             own = checks(group).map(it -> it.getString("name")).sorted().toList();
             List<String> down = Stream.of(readiness, group).flatMap(ReadinessJudge::down).distinct().toList();
             return down.isEmpty() ? null : "its health check " + String.join(", ", down) + " is DOWN";

@@ -11,6 +11,7 @@ import jakarta.inject.Singleton;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.trial.Judge;
 import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 import io.quarkus.vertx.http.runtime.filters.Filters;
@@ -25,13 +26,13 @@ import io.vertx.ext.web.RoutingContext;
 public class RequestJudge implements Judge {
     /** After authentication and authorization. */
     private static final int FILTER_PRIORITY = 10;
-    private static final long HANGS_NANOS = TimeUnit.SECONDS.toNanos(3);
     /** If nobody asks for so long, the trial is over. */
     private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** A single failure may have another cause. */
     private static final int FAILED_MIN = 2;
     private static final double FAILED_SHARE_MIN = 0.1;
 
+    private final long hangsNanos;
     private final List<String> ignored = new CopyOnWriteArrayList<>();
     private volatile boolean isWatching;
     private volatile long askedNanos;
@@ -45,6 +46,10 @@ public class RequestJudge implements Judge {
     private double usualShare;
     /** As of the last call. */
     private long seen;
+
+    RequestJudge(TimeLimits limits) {
+        this.hangsNanos = TimeUnit.SECONDS.toNanos(limits.trialRequestSeconds());
+    }
 
     void register(@Observes Filters filters) {
         filters.register(this::handle, FILTER_PRIORITY);
@@ -111,7 +116,7 @@ public class RequestJudge implements Judge {
             phase = requested;
             phaseBeganNanos = now;
         }
-        long hanging = open.entrySet().stream().filter(it -> now - it.getValue() > HANGS_NANOS
+        long hanging = open.entrySet().stream().filter(it -> now - it.getValue() > hangsNanos
                 // A stream of events may stay open for ever.
                 && !it.getKey().response().headWritten()).count();
         long all = ended + hanging;

@@ -162,7 +162,9 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Keepers keep
             node.node().runs(new LocalApplication(build, uses, answers,
                     () -> CompletableFuture.completedFuture(this).thenApplyAsync(ApplicationPhase::condition, workers),
                     sourcePhase.view()::tries, parts(),
-                    sourcePhase.values().areAll() ? TrialHealthMonitor.ofApplication(configPhase.liveValues()) : null));
+                    sourcePhase.values().areAll()
+                            ? TrialHealthMonitor.ofApplication(configPhase.liveValues(), node.node().limits())
+                            : null));
             Loop.unlessStopped(() -> TypedSecrets.watch(node, sourcePhase.schema()));
         });
     }

@@ -44,7 +44,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
             Path path = settings.dataDir();
             FollowerDirectory directory = path == null ? null : FollowerDirectory.open(path);
             cleanups.add(() -> release(self, directory));
-            VertxLoop loop = new VertxLoop();
+            VertxLoop loop = new VertxLoop(VertxLoop.THREAD_NAME, settings.timeLimits());
             cleanups.add(loop::close);
             NodeThreads threads = new NodeThreads();
             cleanups.add(threads.lanes().close());

@@ -47,7 +47,7 @@ record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Writer> wr
     static FollowersPort open(Settings settings, NodeId self, RaftNode node, @Nullable PeerCredentials credentials,
             Encryption encryption) {
         RaftConfigSettings.Followers followers = settings.mapping().followers();
-        VertxLoop loop = new VertxLoop(THREAD_NAME);
+        VertxLoop loop = new VertxLoop(THREAD_NAME, settings.timeLimits());
         try {
             TcpFeedTransport transport = new TcpFeedTransport(loop, settings.feed(),
                     settings.tls().withFollowers(self, credentials), self);

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.disk.LastStart;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbLibrary;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
@@ -142,7 +143,9 @@ final class NodeStart {
         cleanups.add(threads.lanes().close());
         EarlyCredentials early = new EarlyCredentials(settings.tls(), settings.nodeId());
         // Its classes load on another thread while the store opens.
-        CompletableFuture<VertxLoop> earlyLoop = CompletableFuture.supplyAsync(VertxLoop::new, EarlyCredentials::start);
+        TimeLimits limits = settings.timeLimits();
+        CompletableFuture<VertxLoop> earlyLoop = CompletableFuture
+                .supplyAsync(() -> new VertxLoop(VertxLoop.THREAD_NAME, limits), EarlyCredentials::start);
         cleanups.add(() -> {
             var unused = earlyLoop.thenAccept(VertxLoop::close);
         });

@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
@@ -49,6 +50,13 @@ public class RaftConfigProducers {
     @Singleton
     Node node() {
         return RaftConfigHolder.running().node();
+    }
+
+    /** Also before the node has started. */
+    @Produces
+    @Singleton
+    TimeLimits timeLimits() {
+        return TimeLimits.ofThisProcess();
     }
 
     @Produces

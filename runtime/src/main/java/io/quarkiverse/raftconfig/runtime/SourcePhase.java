@@ -53,7 +53,7 @@ record SourcePhase(EmbeddedNode node, Schema schema, ConfigRecipe recipe, ReadsI
         OwnProperties own = settings.application()
                 .map(name -> new OwnProperties(name, profiles, forms, node.nameRules()::namesOfSetting)).orElse(null);
         RaftConfigSource source = new RaftConfigSource(values.state(), node.nameRules()::isProtected, unlistedNames, forms, own,
-                settings.ordinal(), expressions, node::onNotifier);
+                settings.ordinal(), expressions, node::onNotifier, node.node().limits());
         SeenState first = values.state().get();
         List<String> unlisted = first.properties().keySet().stream().filter(unlistedNames).toList();
         if (!unlisted.isEmpty()) {

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.wire.FeedSettings;
 import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
@@ -147,7 +148,7 @@ class FileCredentialsTest {
     void aCertificateAllowsToFollowAndToServe() throws Exception {
         // given a member and a follower with certificates from files
         PeerTls tls = TestSettings.read(LaunchMode.NORMAL, settings("pem")).tls();
-        FeedSettings settings = FeedSettings.of("127.0.0.1", 0, 10);
+        FeedSettings settings = FeedSettings.of("127.0.0.1", 0, 10, new TimeLimits(10));
         try (VertxLoop here = new VertxLoop(); VertxLoop there = new VertxLoop()) {
             TcpFeedTransport member = new TcpFeedTransport(here, settings, tls.withFollowers(A, credentials(tls)), A);
             NodeId pod = new NodeId("shop-7d9c-x2x4k");
@@ -192,7 +193,7 @@ class FileCredentialsTest {
         PeerTls there = TestSettings.read(LaunchMode.NORMAL, to).tls();
         PeerTls here = TestSettings.read(LaunchMode.NORMAL, from).tls();
         assertThat(List.of(here.plainText(), there.plainText())).containsOnly(false);
-        FeedSettings settings = FeedSettings.of("127.0.0.1", 0, 10);
+        FeedSettings settings = FeedSettings.of("127.0.0.1", 0, 10, new TimeLimits(10));
         try (VertxLoop ofServer = new VertxLoop(); VertxLoop ofClient = new VertxLoop()) {
             TcpFeedTransport server = new TcpFeedTransport(ofServer, settings, new PeerSecurity(there.credentials(A), false),
                     A);

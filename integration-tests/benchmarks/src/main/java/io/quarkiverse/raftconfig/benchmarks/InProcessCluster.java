@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
@@ -133,7 +134,7 @@ final class InProcessCluster implements AutoCloseable {
             var times = new WorkTimes();
             var transport = new HttpPeerTransport(loop,
                     WireSettings.of("127.0.0.1", port, settings.raft().heartbeatIntervalMillis(),
-                            settings.raft().electionTimeoutMillis()),
+                            settings.raft().electionTimeoutMillis(), TimeLimits.PRODUCTION),
                     security, new PeerKeys(List.of()), times);
             return new Node(loop, RaftNode.start(settings, new RaftNode.Ports(loop, threads.lanes(), store, transport, times),
                     new SecureRandom()));

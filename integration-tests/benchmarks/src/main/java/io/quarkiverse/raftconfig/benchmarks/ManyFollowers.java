@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.Lanes;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
@@ -112,7 +113,8 @@ final class ManyFollowers {
     /** Does not wait for its state. */
     FollowerNode start(int number, boolean serves) {
         NodeId id = new NodeId("follower-" + number);
-        TcpFeedTransport transport = new TcpFeedTransport(loop, FeedSettings.of("127.0.0.1", 0, SERVED_MAX),
+        TcpFeedTransport transport = new TcpFeedTransport(loop,
+                FeedSettings.of("127.0.0.1", 0, SERVED_MAX, TimeLimits.PRODUCTION),
                 new PeerSecurity(SecretCredentials.withFollowers(secret, null, id), false), id);
         Random random = new Random();
         FollowerNode node = new FollowerNode(id,

@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.UriInfo;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
@@ -65,6 +66,7 @@ import io.vertx.ext.web.RoutingContext;
 @PermitAll
 @Singleton
 public class ApiResource {
+    private final TimeLimits limits;
     private final Responder responder;
     private final PropertyReads reads;
     private final PropertyWrites writes;
@@ -89,6 +91,7 @@ public class ApiResource {
             LiveParts parts, WatchTimes times, ConsoleSettings settings, DiskSpace disk, ExtensionVersion version) {
         Shadows shadows = usages.shadows();
         WriteResponses writeResponses = new WriteResponses(node, client, usages, build);
+        this.limits = node.limits();
         this.responder = new Responder(responses);
         this.reads = new PropertyReads(client);
         this.writes = new PropertyWrites(client, writeResponses);
@@ -109,6 +112,14 @@ public class ApiResource {
         this.backups = new Backups(responses, client, writeResponses);
         this.members = new Members(node);
         this.operations = new ClusterOperations(node, client);
+    }
+
+    private Call callOf(UriInfo uri, HttpHeaders headers, RoutingContext context) {
+        return callOf(uri, headers, context, null);
+    }
+
+    private Call callOf(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
+        return new Call(uri, headers, context, sent, limits);
     }
 
     /** Answers another member that asks for what only the application on this node knows. */
@@ -132,63 +143,63 @@ public class ApiResource {
     @Path("properties")
     @Access(right = Right.READ)
     public Uni<Response> list(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), reads::list);
+        return responder.json(callOf(uri, headers, context), reads::list);
     }
 
     @PATCH
     @Path("properties")
     @Access(right = Right.WRITE, body = BodyLimit.TRANSACTION)
     public Uni<Response> patch(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.respond(new Call(uri, headers, context, sent), writes::patch);
+        return responder.respond(callOf(uri, headers, context, sent), writes::patch);
     }
 
     @GET
     @Path("properties/{name}")
     @Access(right = Right.READ)
     public Uni<Response> get(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(new Call(uri, headers, context), call -> reads.get(call, name));
+        return responder.respond(callOf(uri, headers, context), call -> reads.get(call, name));
     }
 
     @PUT
     @Path("properties/{name}")
     @Access(right = Right.WRITE, body = BodyLimit.VALUE)
     public Uni<Response> put(String name, UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.respond(new Call(uri, headers, context, sent), call -> writes.put(call, name));
+        return responder.respond(callOf(uri, headers, context, sent), call -> writes.put(call, name));
     }
 
     @DELETE
     @Path("properties/{name}")
     @Access(right = Right.WRITE)
     public Uni<Response> delete(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(new Call(uri, headers, context), call -> writes.delete(call, name));
+        return responder.respond(callOf(uri, headers, context), call -> writes.delete(call, name));
     }
 
     @POST
     @Path("transactions")
     @Access(right = Right.WRITE, body = BodyLimit.TRANSACTION)
     public Uni<Response> transact(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.respond(new Call(uri, headers, context, sent), writes::transact);
+        return responder.respond(callOf(uri, headers, context, sent), writes::transact);
     }
 
     @GET
     @Path("plans")
     @Access(right = Right.READ)
     public Uni<Response> plans(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), plans::list);
+        return responder.json(callOf(uri, headers, context), plans::list);
     }
 
     @DELETE
     @Path("plans/{name}")
     @Access(right = Right.WRITE)
     public Uni<Response> cancel(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), call -> plans.cancel(call, name));
+        return responder.json(callOf(uri, headers, context), call -> plans.cancel(call, name));
     }
 
     @GET
     @Path("proposals")
     @Access(right = Right.READ)
     public Uni<Response> proposals(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), proposals::list);
+        return responder.json(callOf(uri, headers, context), proposals::list);
     }
 
     @POST
@@ -196,63 +207,63 @@ public class ApiResource {
     @Access(right = Right.WRITE)
     public Uni<Response> approve(String revision, UriInfo uri, HttpHeaders headers, RoutingContext context,
             byte @Nullable [] sent) {
-        return responder.respond(new Call(uri, headers, context, sent), call -> proposals.approve(call, revision));
+        return responder.respond(callOf(uri, headers, context, sent), call -> proposals.approve(call, revision));
     }
 
     @DELETE
     @Path("proposals/{revision}")
     @Access(right = Right.WRITE)
     public Uni<Response> endProposal(String revision, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), call -> proposals.end(call, revision));
+        return responder.json(callOf(uri, headers, context), call -> proposals.end(call, revision));
     }
 
     @GET
     @Path("properties/{name}/history")
     @Access(right = Right.READ)
     public Uni<Response> history(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), call -> history.ofProperty(call, name));
+        return responder.json(callOf(uri, headers, context), call -> history.ofProperty(call, name));
     }
 
     @GET
     @Path("revisions")
     @Access(right = Right.READ)
     public Uni<Response> revisions(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), history::revisions);
+        return responder.json(callOf(uri, headers, context), history::revisions);
     }
 
     @GET
     @Path("revisions/{revision}")
     @Access(right = Right.READ)
     public Uni<Response> revision(String revision, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), call -> history.revision(call, revision));
+        return responder.json(callOf(uri, headers, context), call -> history.revision(call, revision));
     }
 
     @GET
     @Path("diff")
     @Access(right = Right.READ)
     public Uni<Response> diff(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), history::diff);
+        return responder.json(callOf(uri, headers, context), history::diff);
     }
 
     @POST
     @Path("rollbacks")
     @Access(right = Right.WRITE)
     public Uni<Response> rollBack(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(new Call(uri, headers, context, sent), rollbacks::rollBack);
+        return responder.json(callOf(uri, headers, context, sent), rollbacks::rollBack);
     }
 
     @GET
     @Path("export")
     @Access(right = Right.READ)
     public Uni<Response> export(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(new Call(uri, headers, context), files::export);
+        return responder.respond(callOf(uri, headers, context), files::export);
     }
 
     @POST
     @Path("import")
     @Access(right = Right.WRITE, body = BodyLimit.IMPORT)
     public Uni<Response> importFile(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        Call call = new Call(uri, headers, context, sent);
+        Call call = callOf(uri, headers, context, sent);
         return ImportText.ifWanted(call, responder.respond(call, files::importFile));
     }
 
@@ -260,7 +271,7 @@ public class ApiResource {
     @Path("watch")
     @Access(right = Right.READ)
     public Uni<Response> watch(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(new Call(uri, headers, context), watches::watch);
+        return responder.respond(callOf(uri, headers, context), watches::watch);
     }
 
     @GET
@@ -275,7 +286,7 @@ public class ApiResource {
     @Access(right = Right.READ)
     public Uni<Response> springBelow(String application, String profiles, String label, UriInfo uri, HttpHeaders headers,
             RoutingContext context) {
-        return responder.respond(new Call(uri, headers, context),
+        return responder.respond(callOf(uri, headers, context),
                 call -> spring.read(call, Address.LENIENT, application, profiles, label));
     }
 
@@ -292,7 +303,7 @@ public class ApiResource {
     @Access(right = Right.READ)
     public Uni<Response> strictBelow(String application, String profiles, String label, UriInfo uri, HttpHeaders headers,
             RoutingContext context) {
-        return responder.respond(new Call(uri, headers, context),
+        return responder.respond(callOf(uri, headers, context),
                 call -> spring.read(call, Address.STRICT, application, profiles, label));
     }
 
@@ -309,7 +320,7 @@ public class ApiResource {
     @Access(right = Right.READ)
     public Uni<Response> currentBelow(String application, String profiles, String label, UriInfo uri, HttpHeaders headers,
             RoutingContext context) {
-        return responder.respond(new Call(uri, headers, context),
+        return responder.respond(callOf(uri, headers, context),
                 call -> spring.read(call, Address.CURRENT, application, profiles, label));
     }
 
@@ -317,125 +328,125 @@ public class ApiResource {
     @Path("status")
     @Access(right = Right.READ)
     public Uni<Response> status(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), status::read);
+        return responder.json(callOf(uri, headers, context), status::read);
     }
 
     @GET
     @Path("nodes/{id}/status")
     @Access(right = Right.READ)
     public Uni<Response> statusOfNode(String id, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), call -> status.read(call, id));
+        return responder.json(callOf(uri, headers, context), call -> status.read(call, id));
     }
 
     @GET
     @Path("caller")
     @Access(right = Right.NONE)
     public Uni<Response> caller(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), callers::read);
+        return responder.json(callOf(uri, headers, context), callers::read);
     }
 
     @GET
     @Path("schema")
     @Access(right = Right.READ)
     public Uni<Response> schema(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), schema::read);
+        return responder.json(callOf(uri, headers, context), schema::read);
     }
 
     @GET
     @Path("nodes/{id}/effective")
     @Access(right = Right.READ)
     public Uni<Response> effective(String id, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), call -> effective.read(call, id));
+        return responder.json(callOf(uri, headers, context), call -> effective.read(call, id));
     }
 
     @GET
     @Path("applications")
     @Access(right = Right.READ)
     public Uni<Response> applications(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), applicationList::read);
+        return responder.json(callOf(uri, headers, context), applicationList::read);
     }
 
     @GET
     @Path("applications/{application}/schema")
     @Access(right = Right.READ)
     public Uni<Response> schemaOf(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), call -> applications.schema(call, application));
+        return responder.json(callOf(uri, headers, context), call -> applications.schema(call, application));
     }
 
     @GET
     @Path("applications/{application}/effective")
     @Access(right = Right.READ)
     public Uni<Response> effectiveOf(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), call -> applications.effective(call, application));
+        return responder.json(callOf(uri, headers, context), call -> applications.effective(call, application));
     }
 
     @GET
     @Path("backup")
     @Access(right = Right.ADMIN)
     public Uni<Response> backup(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(new Call(uri, headers, context), backups::backup);
+        return responder.respond(callOf(uri, headers, context), backups::backup);
     }
 
     @POST
     @Path("restore")
     @Access(right = Right.ADMIN, body = BodyLimit.BACKUP)
     public Uni<Response> restore(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(new Call(uri, headers, context, sent), backups::restore);
+        return responder.json(callOf(uri, headers, context, sent), backups::restore);
     }
 
     @GET
     @Path("members")
     @Access(right = Right.READ)
     public Uni<Response> members(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), members::read);
+        return responder.json(callOf(uri, headers, context), members::read);
     }
 
     @PUT
     @Path("members")
     @Access(right = Right.ADMIN)
     public Uni<Response> replaceMembers(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(new Call(uri, headers, context, sent), members::replace);
+        return responder.json(callOf(uri, headers, context, sent), members::replace);
     }
 
     @POST
     @Path("members")
     @Access(right = Right.ADMIN)
     public Uni<Response> putMember(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(new Call(uri, headers, context, sent), members::put);
+        return responder.json(callOf(uri, headers, context, sent), members::put);
     }
 
     @DELETE
     @Path("members/{id}")
     @Access(right = Right.ADMIN)
     public Uni<Response> removeMember(String id, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(new Call(uri, headers, context), call -> members.remove(call, id));
+        return responder.json(callOf(uri, headers, context), call -> members.remove(call, id));
     }
 
     @POST
     @Path("snapshots")
     @Access(right = Right.ADMIN)
     public Uni<Response> takeSnapshot(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(new Call(uri, headers, context, sent), operations::takeSnapshot);
+        return responder.json(callOf(uri, headers, context, sent), operations::takeSnapshot);
     }
 
     @POST
     @Path("leader/transfer")
     @Access(right = Right.ADMIN)
     public Uni<Response> transferLeadership(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(new Call(uri, headers, context, sent), operations::transferLeadership);
+        return responder.json(callOf(uri, headers, context, sent), operations::transferLeadership);
     }
 
     @PUT
     @Path("feature-level")
     @Access(right = Right.ADMIN)
     public Uni<Response> raiseFeatureLevel(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(new Call(uri, headers, context, sent), operations::raiseFeatureLevel);
+        return responder.json(callOf(uri, headers, context, sent), operations::raiseFeatureLevel);
     }
 
     @POST
     @Path("secrets/encrypt")
     @Access(right = Right.ADMIN)
     public Uni<Response> encryptSecrets(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(new Call(uri, headers, context, sent), operations::encryptSecrets);
+        return responder.json(callOf(uri, headers, context, sent), operations::encryptSecrets);
     }
 }

@@ -38,7 +38,6 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * names, {@code %application.x}. Thread-safe.
  */
 public final class Applications {
-    static final long ANSWER_MILLIS_MAX = 1_000;
     /** A build that did not answer in time is only asked about writes with its own names for so long. */
     private static final long SILENT_MILLIS = 30_000;
     /** More are not checked: they would have to be sent to every application. */
@@ -46,7 +45,6 @@ public final class Applications {
     /** For one write, to all builds together. The builds that don't fit are not asked. */
     private static final int SENT_BYTES_MAX = 32 << 20;
 
-    private static final long ANNOUNCE_MILLIS = 5_000;
     /** Stands for the builds of a member until it announces them. An announcement always has the member's own build. */
     private static final Set<Build> NOT_ANNOUNCED = Set.of(Build.UNKNOWN);
 
@@ -96,7 +94,7 @@ public final class Applications {
         Application current = own;
         if (current != null && !ofMembers.isEmpty()) {
             Frame builds = new Frame.Builds(List.copyOf(Build.announced(followers.get().builds(), current.build())));
-            var unused = others.ask(members, FrameCodec.encode(builds), ANNOUNCE_MILLIS);
+            var unused = others.ask(members, FrameCodec.encode(builds), loop.limits().announceMillis());
         }
     }
 
@@ -132,7 +130,7 @@ public final class Applications {
         }
         CheckRound round = new CheckRound(asked, builds, here, isForFollower);
         SortedMap<Build, CompletableFuture<Reply>> replies = ask(round,
-                Math.min(ANSWER_MILLIS_MAX, Math.max(1, timeoutMillis / 2)));
+                Math.min(loop.limits().checkMillis(), Math.max(1, timeoutMillis / 2)));
         return CompletableFuture.allOf(replies.values().toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
             Checked checked = round.result(
                     build -> replies.containsKey(build) ? replies.get(build).join() : Application.NOT_CHECKED,
@@ -163,7 +161,7 @@ public final class Applications {
         long now = loop.nowMillis();
         if (reply instanceof Reply.Checked) {
             silentUntilMillis.remove(build);
-        } else if (now - askedMillis >= ANSWER_MILLIS_MAX / 2) {
+        } else if (now - askedMillis >= loop.limits().checkMillis() / 2) {
             silentUntilMillis.values().removeIf(until -> until < now);
             silentUntilMillis.put(build, now + SILENT_MILLIS);
         }

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Checked;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
@@ -126,6 +127,8 @@ public interface Node {
 
     /** Monotonic milliseconds, by which this node measures timeouts. */
     long nowMillis();
+
+    TimeLimits limits();
 
     /** As of the last change: one volatile read. */
     NodeStatus status();

@@ -18,8 +18,6 @@ import io.quarkiverse.raftconfig.raft.Input;
  * After the timeout the caller gets an error, and the rest happens when the disk lets it. Lives on the loop.
  */
 final class OrderlyStop extends NodePart {
-    /** How long to wait, at most, for the leadership and for requests in progress. */
-    private static final long PATIENCE_MILLIS_MAX = 500;
 
     private final Lanes lanes;
     private final Supplier<CompletionStage<Void>> leave;
@@ -40,7 +38,7 @@ final class OrderlyStop extends NodePart {
         this.leave = leave;
         this.stopped = stopped;
         this.limit = loop.schedule(timeoutMillis, () -> timeIsOver(timeoutMillis));
-        this.patience = loop.schedule(Math.min(PATIENCE_MILLIS_MAX, timeoutMillis / 4), this::leave);
+        this.patience = loop.schedule(Math.min(loop.limits().handOverMillis(), timeoutMillis / 4), this::leave);
     }
 
     void begin() {

@@ -15,6 +15,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Applications;
 import io.quarkiverse.raftconfig.cluster.ask.Checked;
@@ -70,7 +71,7 @@ public final class RaftNode implements Node, Cluster {
     private final OtherMembers others = this::askAboutFollowers;
     private final Applications applications;
     private final ParticipantHost participant;
-    private final NodesBelow below = new NodesBelow(others, this::followers, () -> status().leader());
+    private final NodesBelow below;
     private volatile Followers followers = Followers.NONE;
 
     /**
@@ -89,6 +90,7 @@ public final class RaftNode implements Node, Cluster {
         this.lifecycle = new NodeLifecycle(settings, ports, random, recovered, state, notifier);
         refuseForbiddenPeers(settings, lifecycle.status());
         this.requests = lifecycle.requests;
+        this.below = new NodesBelow(others, this::followers, () -> status().leader(), loop.limits());
         this.applications = new Applications(others, this::askForCheck, this::followers, loop);
         this.participant = new ParticipantHost(status().identity().nodeId().value(), status().identity().storageId().low(),
                 loop);
@@ -230,6 +232,11 @@ public final class RaftNode implements Node, Cluster {
     @Override
     public long nowMillis() {
         return loop.nowMillis();
+    }
+
+    @Override
+    public TimeLimits limits() {
+        return loop.limits();
     }
 
     @Override

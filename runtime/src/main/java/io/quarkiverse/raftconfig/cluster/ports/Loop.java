@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.cluster.ports;
 
 import java.util.concurrent.RejectedExecutionException;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
+
 /** The one thread on which a node runs. Nothing on it may block. */
 public interface Loop {
     /** Runs {@code task} on the loop, after all tasks given before by the same thread. From any thread. */
@@ -15,6 +17,11 @@ public interface Loop {
 
     /** Milliseconds since 1970, which may go backwards. From any thread. */
     long wallClockMillis();
+
+    /** The limits on the clock of this loop. Only a real clock needs others than those of production. */
+    default TimeLimits limits() {
+        return TimeLimits.PRODUCTION;
+    }
 
     interface Timer {
         /** The task does not run any more, if it has not begun. */

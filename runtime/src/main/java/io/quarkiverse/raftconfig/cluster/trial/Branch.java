@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
@@ -18,10 +19,9 @@ import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 
 /** One trial on one node: its own application, and the nodes below it. */
 final class Branch {
-    /** How long a node continues without a frame from its parent, and how long a child may be silent. */
-    static final long SILENCE_MILLIS_MAX = 5_000;
 
     private final LocalInstance self;
+    private final TimeLimits limits;
     private final Subject own;
     private final boolean isLeftOut;
     private final SortedMap<Long, LowerNode> below = new TreeMap<>();
@@ -35,10 +35,11 @@ final class Branch {
     private List<Build> missing = List.of();
 
     /** @param declares whether the application on this node declares one of these properties */
-    Branch(long now, LocalInstance self, Frame.Try first, Predicate<List<String>> declares) {
+    Branch(long now, LocalInstance self, Frame.Try first, Predicate<List<String>> declares, TimeLimits limits) {
         this.self = self;
+        this.limits = limits;
         this.about = first.about();
-        this.own = new Subject(self, about == null ? null : declares.test(about.names()));
+        this.own = new Subject(self, about == null ? null : declares.test(about.names()), limits);
         this.isLeftOut = first.leftOut().contains(self.build().application());
         this.wasCalled = first.step() == Step.CALL;
         this.last = first;
@@ -51,7 +52,7 @@ final class Branch {
     }
 
     boolean isOver(long now) {
-        return now - receivedAtMillis > SILENCE_MILLIS_MAX;
+        return now - receivedAtMillis > limits.trialSilenceMillis();
     }
 
     /**
@@ -62,7 +63,7 @@ final class Branch {
         receivedAtMillis = now;
         withChanges = request.changes() == null ? withChanges : request;
         about = request.about() == null ? about : request.about();
-        links.forEach(link -> below.computeIfAbsent(link, it -> new LowerNode(now)));
+        links.forEach(link -> below.computeIfAbsent(link, it -> new LowerNode(now, limits)));
         below.forEach((link, node) -> {
             if (!links.contains(link)) {
                 node.lost();

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
@@ -28,13 +29,10 @@ public final class Conductor {
     /** How often to call {@link #next}. */
     public static final long BEAT_MILLIS = 500;
 
-    private static final long CALL_MILLIS_MAX = 6_000;
     /** So long, all instances find out what is usual. */
     private static final long CALL_MILLIS_MIN = 2_000;
     /** Others notice the same problem up to so much later. */
     private static final long COMPARE_MILLIS = 1_500;
-    /** How long the last answers may take after the end of a step. */
-    private static final long GRACE_MILLIS = 6_000;
     /** With more instances, some try the values before all do. */
     private static final long FEW = 20;
     /** Among many instances, one in so many may be lost for another reason. */
@@ -44,6 +42,7 @@ public final class Conductor {
     private final Frame.About about;
     private final long trialMillis;
     private final boolean acceptsUnjudged;
+    private final TimeLimits limits;
     private Step step = Step.CALL;
     private long stepEndsAtMillis;
     /** Of the trial, without the present step. */
@@ -64,13 +63,14 @@ public final class Conductor {
      * @param acceptsUnjudged whether values can be written though the applications have done nothing with them
      */
     public Conductor(long now, long trial, long revision, Bytes changes, List<String> leftOut, Frame.About about,
-            boolean acceptsUnjudged) {
+            boolean acceptsUnjudged, TimeLimits limits) {
         this.first = new Frame.Try(trial, Step.CALL, revision, leftOut, List.of(), changes, about);
         this.about = about;
         this.trialMillis = about.leftMillis();
         this.acceptsUnjudged = acceptsUnjudged;
+        this.limits = limits;
         this.lastMillis = now;
-        this.stepEndsAtMillis = now + CALL_MILLIS_MAX;
+        this.stepEndsAtMillis = now + limits.trialCallMillis();
     }
 
     public enum Reason {
@@ -170,7 +170,7 @@ public final class Conductor {
     }
 
     private @Nullable Verdict decide(long now, Tally tally) {
-        if (now - lastMillis > Branch.SILENCE_MILLIS_MAX) {
+        if (now - lastMillis > limits.trialSilenceMillis()) {
             return new Verdict(Reason.LOST,
                     List.of(new Voice("", "", Vote.LOST, "the node that conducts the trial was paused")));
         } else if (!hasCalled) {
@@ -186,7 +186,7 @@ public final class Conductor {
         } else if (tally.open() == 0 && isUndeclared(tally)) {
             builds = tally.able();
             return new Verdict(Reason.UNDECLARED, List.of());
-        } else if (now < stepEndsAtMillis - (tally.open() > 0 ? 0 : CALL_MILLIS_MAX - CALL_MILLIS_MIN)) {
+        } else if (now < stepEndsAtMillis - (tally.open() > 0 ? 0 : limits.trialCallMillis() - CALL_MILLIS_MIN)) {
             return null;
         } else if (tally.fine() == 0) {
             return new Verdict(Reason.NOBODY, List.of());
@@ -209,7 +209,7 @@ public final class Conductor {
         } else if (now < stepEndsAtMillis) {
             return null;
         } else if (tally.open() > 0 || tally.fine() < (step == Step.ONE ? builds.size() : 1)) {
-            return now < stepEndsAtMillis + GRACE_MILLIS ? null : because(Reason.LOST, tally, Vote.OPEN);
+            return now < stepEndsAtMillis + limits.trialGraceMillis() ? null : because(Reason.LOST, tally, Vote.OPEN);
         } else if (!acceptsUnjudged && isUnjudged(tally)) {
             return unjudged(tally);
         } else if (step == Step.ALL) {

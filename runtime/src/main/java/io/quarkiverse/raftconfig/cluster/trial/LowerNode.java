@@ -5,6 +5,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
@@ -14,10 +15,9 @@ import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
 
 /** A node below this one in a trial, with all nodes below it. Once it is lost, it stays lost. */
 final class LowerNode {
-    /** A node that has not answered by then is of an earlier version. It never gets the values. */
-    private static final long ANSWER_MILLIS_MAX = 2_000;
     private static final String LOST = "has disappeared, or does not answer any more";
 
+    private final TimeLimits limits;
     private final long askedAtMillis;
     private long answeredAtMillis;
     private Frame.@Nullable Tried last;
@@ -28,7 +28,8 @@ final class LowerNode {
     private boolean hasValues;
     private boolean isLost;
 
-    LowerNode(long now) {
+    LowerNode(long now, TimeLimits limits) {
+        this.limits = limits;
         askedAtMillis = now;
     }
 
@@ -50,7 +51,7 @@ final class LowerNode {
 
     /** What it gets next; null if it is lost. */
     Frame.@Nullable Try next(long now, Frame.Try request, Frame.Try withChanges, Frame.@Nullable About about) {
-        if (last != null && now - answeredAtMillis > Branch.SILENCE_MILLIS_MAX) {
+        if (last != null && now - answeredAtMillis > limits.trialSilenceMillis()) {
             isLost = true;
         }
         if (isLost) {
@@ -71,7 +72,8 @@ final class LowerNode {
     Tally tally(long now, Step step) {
         Frame.Tried tried = last;
         if (tried == null) {
-            return isLost ? Tally.NOBODY : now - askedAtMillis <= ANSWER_MILLIS_MAX ? Tally.open(1) : Tally.UNABLE;
+            // A node that does not answer in time is of an earlier version. It never gets the values.
+            return isLost ? Tally.NOBODY : now - askedAtMillis <= limits.trialAnswerMillis() ? Tally.open(1) : Tally.UNABLE;
         } else if (isLost) {
             return hasValues ? lost(tried, step) : Tally.NOBODY;
         } else if (tried.step() == step) {

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.Tally;
@@ -25,14 +26,16 @@ public final class Participant {
 
     private final LocalInstance self;
     private final Predicate<List<String>> declares;
+    private final TimeLimits limits;
     private @Nullable Branch present;
     /** A late frame must not begin them again. */
     private final Deque<Long> ended = new ArrayDeque<>();
 
     /** @param declares whether the application declares one of the properties with these names */
-    public Participant(LocalInstance self, Predicate<List<String>> declares) {
+    public Participant(LocalInstance self, Predicate<List<String>> declares, TimeLimits limits) {
         this.self = self;
         this.declares = declares;
+        this.limits = limits;
     }
 
     /** Connections to the nodes below. From any thread. */
@@ -74,7 +77,7 @@ public final class Participant {
         } else if (branch != null && branch.trial() != request.trial()) {
             return only(request, busy());
         } else if (branch == null) {
-            branch = new Branch(now, self, request, declares);
+            branch = new Branch(now, self, request, declares, limits);
             present = branch;
         }
         SortedMap<Long, Frame.Try> send = branch.received(now, request, below);

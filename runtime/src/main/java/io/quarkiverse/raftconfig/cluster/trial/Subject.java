@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cluster.trial;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.follow.Tally;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Use;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
@@ -9,10 +10,9 @@ import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
 
 /** The application of this node in one trial. It tries the values only if it was well before. */
 final class Subject {
-    /** Without a sample this recent, the application does not count as healthy. Longer than one sample takes. */
-    private static final long SAMPLE_AGE_MILLIS_MAX = 5_000;
 
     private final LocalInstance self;
+    private final TimeLimits limits;
     private @Nullable HealthSample last;
     private long sampledAtMillis;
     private boolean wasReady;
@@ -23,8 +23,9 @@ final class Subject {
     private @Nullable Use use;
 
     /** @param declares whether it declares one of the properties; null if it does not know their names */
-    Subject(LocalInstance self, @Nullable Boolean declares) {
+    Subject(LocalInstance self, @Nullable Boolean declares, TimeLimits limits) {
         this.self = self;
+        this.limits = limits;
         this.use = declares == null ? null : declares ? Use.IDLE : Use.UNDECLARED;
     }
 
@@ -86,7 +87,7 @@ final class Subject {
         }
         HealthSample sample = last;
         boolean isFine = sample != null && sample.problem() == null && sample.beganAtMillis() >= triesSinceMillis
-                && now - sampledAtMillis <= SAMPLE_AGE_MILLIS_MAX;
+                && now - sampledAtMillis <= limits.sampleAgeMillis();
         return withUse(Tally.of(self.build(), voice(isFine ? Vote.FINE : Vote.OPEN, sample == null ? "" : sample.by())));
     }
 

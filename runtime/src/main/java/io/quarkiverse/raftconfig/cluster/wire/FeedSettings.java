@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.cluster.wire;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
+
 /**
  * The settings of the links between followers and the nodes that serve them.
  *
@@ -21,7 +23,7 @@ public record FeedSettings(String host, int port, int linksMax, int strangersMax
      *
      * @param followersMax how many followers this node serves
      */
-    public static FeedSettings of(String host, int port, int followersMax) {
-        return new FeedSettings(host, port, followersMax + REFERRED_MAX, 256, 3000, 30_000);
+    public static FeedSettings of(String host, int port, int followersMax, TimeLimits limits) {
+        return new FeedSettings(host, port, followersMax + REFERRED_MAX, 256, limits.handshakeMillis(), 30_000);
     }
 }

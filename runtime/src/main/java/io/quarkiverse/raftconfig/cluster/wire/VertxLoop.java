@@ -14,6 +14,7 @@ import org.jboss.logging.Logger;
 
 import io.netty.channel.EventLoop;
 import io.netty.resolver.AddressResolver;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.generation.Generation;
 import io.quarkiverse.raftconfig.generation.NamedThreads;
@@ -51,13 +52,19 @@ public final class VertxLoop implements Loop, AutoCloseable {
     private final Vertx vertx;
     private final Context context;
     private final Thread thread;
+    private final TimeLimits limits;
 
     public VertxLoop() {
         this(THREAD_NAME);
     }
 
-    /** @param threadName of the event loop */
     public VertxLoop(String threadName) {
+        this(threadName, TimeLimits.PRODUCTION);
+    }
+
+    /** @param threadName of the event loop */
+    public VertxLoop(String threadName, TimeLimits limits) {
+        this.limits = limits;
         threads = new NamedThreads(threadName);
         own = Generation.CURRENT.startVertx(options(), threads);
         vertx = own.vertx();
@@ -142,6 +149,11 @@ public final class VertxLoop implements Loop, AutoCloseable {
     @Override
     public long wallClockMillis() {
         return System.currentTimeMillis();
+    }
+
+    @Override
+    public TimeLimits limits() {
+        return limits;
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.cluster.wire;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
+
 /**
  * The settings of the connections between nodes.
  *
@@ -15,18 +17,15 @@ package io.quarkiverse.raftconfig.cluster.wire;
 public record WireSettings(String host, int port, int heartbeatIntervalMillis, int handshakeMillisMax, int silenceMillisMax,
         long waitingBytesMax, int strangersMax) {
 
-    /** Longer than a garbage collection, which is no reason to reconnect. */
-    private static final int SILENCE_MILLIS_LEAST = 500;
-    private static final int SILENCE_MILLIS_MOST = 3000;
-
     /**
      * With measured values for everything that is not a setting of the operator.
      *
      * @param electionTimeoutMillis how long a leader may be silent: a connection needs no longer limit
      */
-    public static WireSettings of(String host, int port, int heartbeatIntervalMillis, int electionTimeoutMillis) {
-        int silenceMillisMax = Math.max(SILENCE_MILLIS_LEAST, Math.min(SILENCE_MILLIS_MOST, electionTimeoutMillis));
-        return new WireSettings(host, port, heartbeatIntervalMillis, 3000, silenceMillisMax, 8 << 20, 256);
+    public static WireSettings of(String host, int port, int heartbeatIntervalMillis, int electionTimeoutMillis,
+            TimeLimits limits) {
+        return new WireSettings(host, port, heartbeatIntervalMillis, limits.handshakeMillis(),
+                limits.peerSilenceMillis(electionTimeoutMillis), 8 << 20, 256);
     }
 
     int hintMillis() {

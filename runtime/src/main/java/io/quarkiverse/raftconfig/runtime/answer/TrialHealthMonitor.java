@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
 import io.quarkiverse.raftconfig.cluster.trial.Judge;
@@ -28,24 +29,25 @@ import io.quarkus.arc.Arc;
  * application that hangs may have no other one left.
  */
 public final class TrialHealthMonitor {
-    private static final long LOOK_SECONDS_MAX = 3;
     private static final long THREAD_SECONDS = 10;
 
     private final ExecutorService thread;
     /** Whether the checks are running. A busy thread does not show that: it becomes idle a moment after they end. */
     private final AtomicBoolean isJudging = new AtomicBoolean();
     private final Supplier<List<Judge>> judges;
+    private final TimeLimits limits;
 
-    TrialHealthMonitor(ThreadFactory threads, Supplier<List<Judge>> judges) {
+    TrialHealthMonitor(ThreadFactory threads, Supplier<List<Judge>> judges, TimeLimits limits) {
         this.thread = new ThreadPoolExecutor(0, 1, THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
         this.judges = judges;
+        this.limits = limits;
     }
 
     /** Asks each bean that is a {@link Judge}, and checks the live values. */
-    public static TrialHealthMonitor ofApplication(LiveValues values) {
+    public static TrialHealthMonitor ofApplication(LiveValues values, TimeLimits limits) {
         Judge ofValues = new OfLiveValues(values);
         return new TrialHealthMonitor(task -> NodeThreads.daemon("raft-config-trial", task),
-                () -> Stream.concat(Stream.of(ofValues), Arc.container().select(Judge.class).stream()).toList());
+                () -> Stream.concat(Stream.of(ofValues), Arc.container().select(Judge.class).stream()).toList(), limits);
     }
 
     /** See {@link io.quarkiverse.raftconfig.cluster.ask.Application#sampleHealth}. */
@@ -56,11 +58,11 @@ public final class TrialHealthMonitor {
         // The timeout completes a copy, because a future that is complete skips its action.
         return CompletableFuture.supplyAsync(() -> judge(now, phase), thread)
                 .whenComplete((sample, failure) -> isJudging.set(false))
-                .copy().completeOnTimeout(hangs(now), LOOK_SECONDS_MAX, TimeUnit.SECONDS);
+                .copy().completeOnTimeout(hangs(now), limits.sampleSeconds(), TimeUnit.SECONDS);
     }
 
-    private static HealthSample hangs(long now) {
-        return new HealthSample(now, "its checks did not answer within " + LOOK_SECONDS_MAX + " seconds", "", false);
+    private HealthSample hangs(long now) {
+        return new HealthSample(now, "its checks did not answer within " + limits.sampleSeconds() + " seconds", "", false);
     }
 
     private HealthSample judge(long now, Phase phase) {

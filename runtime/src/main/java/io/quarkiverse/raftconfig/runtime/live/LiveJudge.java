@@ -8,26 +8,27 @@ import jakarta.inject.Singleton;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.trial.Judge;
 
 /** Objects during a trial if a bean or a setting can't use the new values, or if a bean takes long to be created. */
 @Singleton
 public class LiveJudge implements Judge {
-    /** Less than the time that all judges together have for one look. */
-    private static final long WAIT_SECONDS = 2;
 
     private final LiveUpdates updates;
+    private final TimeLimits limits;
     private Set<Stale> usual = Set.of();
 
-    LiveJudge(LiveUpdates updates) {
+    LiveJudge(LiveUpdates updates, TimeLimits limits) {
         this.updates = updates;
+        this.limits = limits;
     }
 
     @Override
     public @Nullable String problem(Phase phase) {
         boolean isSlow = phase == Phase.TRYING
-                && updates.catchUp().handle((nothing, failure) -> false).completeOnTimeout(true, WAIT_SECONDS, TimeUnit.SECONDS)
-                        .join();
+                && updates.catchUp().handle((nothing, failure) -> false)
+                        .completeOnTimeout(true, limits.trialBeansSeconds(), TimeUnit.SECONDS).join();
         if (isSlow) {
             return "is still creating " + ConfigContext.ofApplication().creating();
         }

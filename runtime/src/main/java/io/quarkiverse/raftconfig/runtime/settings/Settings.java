@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.wire.FeedSettings;
@@ -45,17 +46,18 @@ import io.quarkus.runtime.LaunchMode;
  * @param mapping all settings as they were read
  * @param initial the values of all settings that were visible when the node started
  * @param given all names below {@code quarkus.raft-config} that are set
+ * @param timeLimits those of production, unless a test has stretched them
  */
 public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap<NodeId, String> members,
         @Nullable StatefulSetPods pods, PeerTls tls, @Nullable Path dataDir, Readiness readiness,
-        RaftConfigSettings mapping, Map<String, String> initial, GivenNames given) {
+        RaftConfigSettings mapping, Map<String, String> initial, GivenNames given, TimeLimits timeLimits) {
     public Settings {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
     }
 
     public Settings withoutMembers() {
         return new Settings(launchMode, nodeId, Collections.emptySortedMap(), null, tls, dataDir, readiness, mapping, initial,
-                given);
+                given, timeLimits);
     }
 
     public NameRules nameRules(DeclaredNames declared) {
@@ -179,13 +181,13 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
 
     public WireSettings wire() {
         return WireSettings.of(mapping.peer().host(), mapping.peer().port(), (int) mapping.heartbeatInterval().toMillis(),
-                (int) mapping.electionTimeout().toMillis());
+                (int) mapping.electionTimeout().toMillis(), timeLimits);
     }
 
     /** The links with followers, and with the nodes that this one follows. */
     public FeedSettings feed() {
         RaftConfigSettings.Followers followers = mapping.followers();
-        return FeedSettings.of(followers.host(), followersPort().orElse(0), followers.max());
+        return FeedSettings.of(followers.host(), followersPort().orElse(0), followers.max(), timeLimits);
     }
 
     /** Without values: some are secret. */

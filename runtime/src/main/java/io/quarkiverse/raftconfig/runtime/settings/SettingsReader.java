@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.wire.PeerKeys;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -204,7 +205,7 @@ public final class SettingsReader {
                     + String.join("\n  - ", problems.values()), new TreeSet<>(problems.keySet()));
         }
         return new Settings(launchMode, nodeId, members, pods, tls, dataDir(settings), readiness(settings), settings, seen,
-                given);
+                given, TimeLimits.ofThisProcess());
     }
 
     private Readiness readiness(RaftConfigSettings settings) {

@@ -13,6 +13,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 
 /**
@@ -20,7 +21,7 @@ import io.quarkiverse.raftconfig.properties.state.SeenState;
  * them a moment after a change; a name without a value would fail the read of the whole list.
  *
  * <pre>
- * tags[1] is removed     names updated              KEPT_NANOS later
+ * tags[1] is removed     names updated              keptNanos later
  * the last value         the last value, for        no value
  *                        reads that began before
  * </pre>
@@ -28,20 +29,19 @@ import io.quarkiverse.raftconfig.properties.state.SeenState;
  * Its ordinal is the lowest, so it is asked only for names that no other source has, and a list in another form wins.
  */
 final class LastValues implements ConfigSource {
-    /** Longer than a reader takes between the names of a list and its values, with a pause for garbage collection. */
-    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Function<Property, String> shown;
     private final Forms forms;
     private final Supplier<SeenState> state;
     private final BooleanSupplier areNeeded;
+    private final long keptNanos;
     private final Map<String, Removed> removed = new ConcurrentHashMap<>();
     /** The properties whose names SmallRye Config has cached or is about to cache, as they were then. */
     private volatile Map<String, Property> listed;
 
-    private record Removed(Property last, long atNanos) {
+    private record Removed(Property last, long untilNanos) {
         boolean isKept(long nowNanos) {
-            return nowNanos - atNanos < KEPT_NANOS;
+            return nowNanos - untilNanos < 0;
         }
     }
 
@@ -50,12 +50,13 @@ final class LastValues implements ConfigSource {
      * @param areNeeded whether the names that are cached may differ from those that the calling thread sees
      */
     LastValues(Function<Property, String> shown, Forms forms, Supplier<SeenState> state, BooleanSupplier areNeeded,
-            Map<String, Property> listed) {
+            Map<String, Property> listed, TimeLimits limits) {
         this.shown = shown;
         this.forms = forms;
         this.state = state;
         this.areNeeded = areNeeded;
         this.listed = listed;
+        this.keptNanos = TimeUnit.SECONDS.toNanos(limits.listReadSeconds());
     }
 
     /**
@@ -74,7 +75,7 @@ final class LastValues implements ConfigSource {
         removed.values().removeIf(it -> !it.isKept(nanos));
         listed.forEach((name, last) -> {
             if (!now.containsKey(name)) {
-                removed.put(name, new Removed(last, nanos));
+                removed.put(name, new Removed(last, nanos + keptNanos));
             }
         });
         listed = now;

@@ -18,6 +18,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.generation.Generation;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.ApplicationState;
@@ -71,7 +72,7 @@ public final class RaftConfigSource implements ConfigSource {
     /** For an application without a name. */
     public RaftConfigSource(Supplier<SeenState> state, Predicate<String> protectedNames,
             Predicate<String> unlistedNames, Forms forms, int ordinal, boolean expressions, Executor background) {
-        this(state, protectedNames, unlistedNames, forms, null, ordinal, expressions, background);
+        this(state, protectedNames, unlistedNames, forms, null, ordinal, expressions, background, TimeLimits.PRODUCTION);
     }
 
     /**
@@ -83,7 +84,8 @@ public final class RaftConfigSource implements ConfigSource {
      * @param background runs slow tasks, so that readers don't wait; it may drop a task, and must not throw
      */
     public RaftConfigSource(Supplier<SeenState> state, Predicate<String> protectedNames, Predicate<String> unlistedNames,
-            Forms forms, @Nullable OwnProperties own, int ordinal, boolean expressions, Executor background) {
+            Forms forms, @Nullable OwnProperties own, int ordinal, boolean expressions, Executor background,
+            TimeLimits limits) {
         this.state = state;
         this.protectedNames = protectedNames;
         this.unlistedNames = unlistedNames;
@@ -94,7 +96,7 @@ public final class RaftConfigSource implements ConfigSource {
         this.own = own;
         SeenState now = state.get();
         this.newestIndex = new Index(now, values(now));
-        this.lastValues = new LastValues(this::shown, forms, state, this::mayMissNames, shownIn(now));
+        this.lastValues = new LastValues(this::shown, forms, state, this::mayMissNames, shownIn(now), limits);
     }
 
     /** Must be added to the same configuration. Without it, readers of a list or map fail when an element is removed. */

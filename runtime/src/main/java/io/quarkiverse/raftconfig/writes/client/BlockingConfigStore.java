@@ -31,8 +31,6 @@ import io.smallrye.mutiny.Uni;
 
 /** {@link ConfigStore} on this node. */
 public record BlockingConfigStore(ConfigClient client, CallingThread thread) implements ConfigStore {
-    /** Added to the timeout, in case the node does not respond at all. */
-    private static final Duration GRACE = Duration.ofSeconds(1);
 
     @Override
     public Optional<Property> get(String name, ReadOptions options) {
@@ -140,7 +138,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
 
     /** Writes as the reactive store does. If this thread stops waiting, a trial ends, and nothing is written. */
     private <T> T write(Function<ReactiveConfigStore, Uni<T>> call, WriteOptions options) {
-        Duration timeout = options.timeout().multipliedBy(options.awaitsBeans() ? 2 : 1)
+        Duration timeout = client.limits().request(options.timeout()).multipliedBy(options.awaitsBeans() ? 2 : 1)
                 .plus(TrialBeforeWrite.longest(options));
         TrialBeforeWrite trial = TrialBeforeWrite.of(options);
         try {
@@ -159,10 +157,11 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
             throw new IllegalStateException("ConfigStore may block, which is not allowed on an event loop. Inject "
                     + "ReactiveConfigStore here, or run this code on a worker thread (@Blocking)");
         }
+        Duration limit = client.limits().request(timeout).plusMillis(client.limits().blockingGraceMillis());
         WaitingThread here = new WaitingThread(thread.others());
         CompletableFuture<T> answer = call.apply(client.answeringOn(here)).subscribeAsCompletionStage();
         try {
-            return here.await(answer, timeout.plus(GRACE));
+            return here.await(answer, limit);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException failure) {
                 failure.addSuppressed(new RuntimeException("called here"));
@@ -170,7 +169,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
             }
             throw new IllegalStateException("reading or writing properties failed", e.getCause());
         } catch (TimeoutException e) {
-            throw notWaited.apply("the node did not answer within " + timeout.plus(GRACE));
+            throw notWaited.apply("the node did not answer within " + limit);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw notWaited.apply("interrupted while waiting");

@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
@@ -92,6 +93,10 @@ public final class ConfigClient {
 
     NodeCalls calls() {
         return calls;
+    }
+
+    public TimeLimits limits() {
+        return calls.node().limits();
     }
 
     public WriteValidator validator() {

@@ -105,7 +105,8 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
     private <T> Uni<T> followed(Uni<T> write, ToLongFunction<T> revision, WriteOptions options) {
         return !options.awaitsBeans() ? write
                 : Uni.createFrom().deferred(() -> !client.mayAwaitApplication() ? write
-                        : write.call(result -> requireFollowed(revision.applyAsLong(result), options.timeout())));
+                        : write.call(result -> requireFollowed(revision.applyAsLong(result),
+                                client.limits().request(options.timeout()))));
     }
 
     private Uni<?> requireFollowed(long revision, Duration timeout) {

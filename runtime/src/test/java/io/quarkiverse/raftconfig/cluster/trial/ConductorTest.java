@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
@@ -245,7 +246,8 @@ class ConductorTest {
 
     private static Conductor conductor(boolean acceptsUnjudged) {
         return new Conductor(0, 1, 7, Bytes.wrap(new byte[] { 1 }), List.of(),
-                new Frame.About(List.of("shop.timeout"), "ann", "a", TRIAL_MILLIS, 0, ""), acceptsUnjudged);
+                new Frame.About(List.of("shop.timeout"), "ann", "a", TRIAL_MILLIS, 0, ""), acceptsUnjudged,
+                TimeLimits.PRODUCTION);
     }
 
     private static Reason reason(Conductor conductor) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
@@ -71,7 +72,7 @@ final class Experiment {
         this.conductor = new Conductor(world.now(), trial, revision, Bytes.wrap(new byte[] { 1 }), List.of(),
                 new Frame.About(List.of(World.NAME), "ann", node.name,
                         WriteOptions.TRIAL_MIN.toMillis() + world.random.nextInt(10_000), 0, ""),
-                false);
+                false, TimeLimits.PRODUCTION);
         world.experiments.add(this);
         world.count("trials");
         beat();

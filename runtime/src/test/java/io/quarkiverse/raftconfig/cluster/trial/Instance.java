@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.properties.state.ClearStates;
@@ -50,7 +51,7 @@ final class Instance {
         this.name = name;
         this.build = build;
         this.source = source;
-        this.participant = new Participant(new LocalInstance(name, build, 0), names -> true);
+        this.participant = new Participant(new LocalInstance(name, build, 0), names -> true, TimeLimits.PRODUCTION);
         this.view = new TrialOverlay();
         this.clear = new ClearStates(encrypted -> null);
     }
@@ -60,7 +61,8 @@ final class Instance {
         process++;
         startedAtMillis = world.now();
         pausedUntilMillis = 0;
-        participant = new Participant(new LocalInstance(name, build, world.random.nextLong()), names -> true);
+        participant = new Participant(new LocalInstance(name, build, world.random.nextLong()), names -> true,
+                TimeLimits.PRODUCTION);
         view = new TrialOverlay();
         clear = new ClearStates(encrypted -> null);
         tries = null;
@@ -212,7 +214,7 @@ final class Instance {
         // With slow messages, a node may learn too late that the trial has begun.
         if (startedAtMillis > experiment.firstUsedAtMillis && !world.counts.containsKey("slow nodes")) {
             throw world.violation("A process that starts shows only stored values", name);
-        } else if (experiment.isOver() && tookMillis > DELAY_MILLIS_MAX + Branch.SILENCE_MILLIS_MAX + 2_000) {
+        } else if (experiment.isOver() && tookMillis > DELAY_MILLIS_MAX + TimeLimits.PRODUCTION.trialSilenceMillis() + 2_000) {
             throw world.violation("Soon after a trial, a process shows only stored values", name, tookMillis);
         } else if (stored.revision() > experiment.revision && !Objects.equals(stored.find(World.NAME), experiment.before)) {
             throw world.violation("A stored write is visible at once", name);

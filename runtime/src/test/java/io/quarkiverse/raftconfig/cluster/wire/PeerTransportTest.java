@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.ThreadsOfNodes;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -502,7 +503,7 @@ class PeerTransportTest {
     @Tag("thorough")
     void keepsAConnectionOnWhichAPeerHasNothingToSay() {
         // given two nodes that close a connection after three seconds of silence
-        WireSettings settings = WireSettings.of("127.0.0.1", 0, 100, 3000);
+        WireSettings settings = WireSettings.of("127.0.0.1", 0, 100, 3000, TimeLimits.PRODUCTION);
         TransportNode a = make("a", settings).open();
         nodes.add(a);
         TransportNode b = make("b", settings).open();
@@ -528,7 +529,7 @@ class PeerTransportTest {
     @Test
     void findsAWayAroundAConnectionThatHasGoneSilent() throws IOException {
         // given two nodes with settings as in production, and a connection that carries nothing any more
-        WireSettings settings = WireSettings.of("127.0.0.1", 0, 100, 1000);
+        WireSettings settings = WireSettings.of("127.0.0.1", 0, 100, 1000, TimeLimits.PRODUCTION);
         TransportNode a = make("a", settings).open();
         nodes.add(a);
         TransportNode b = make("b", settings).open();

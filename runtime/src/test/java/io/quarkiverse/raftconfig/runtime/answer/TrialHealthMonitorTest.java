@@ -12,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
 import io.quarkiverse.raftconfig.cluster.trial.Judge;
 import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
@@ -20,7 +21,7 @@ import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 class TrialHealthMonitorTest {
     /** The monitor's thread waits until a test completes this. */
     private final CompletableFuture<List<Judge>> judges = new CompletableFuture<>();
-    private final TrialHealthMonitor monitor = new TrialHealthMonitor(Thread::new, judges::join);
+    private final TrialHealthMonitor monitor = new TrialHealthMonitor(Thread::new, judges::join, new TimeLimits(20));
 
     @Test
     void aSampleCanBeginAsSoonAsThePreviousOneHasEnded() {
@@ -44,15 +45,17 @@ class TrialHealthMonitorTest {
     @Tag("thorough")
     void aCheckThatHangsIsReportedUntilItReturns() {
         // given a sample that has timed out
-        HealthSample timedOut = sample().toCompletableFuture().join();
+        TrialHealthMonitor hasty = new TrialHealthMonitor(Thread::new, judges::join, TimeLimits.PRODUCTION);
+        HealthSample timedOut = hasty.sampleHealth(0, Phase.TRYING).toCompletableFuture().join();
         assertThat(timedOut.problem()).contains("did not answer");
 
         // then the next one reports the same at once
-        assertThat(sample()).isCompletedWithValue(timedOut);
+        assertThat(hasty.sampleHealth(0, Phase.TRYING)).isCompletedWithValue(timedOut);
 
         // until the check returns
         judges.complete(List.of());
-        await().atMost(ONE_MINUTE).until(() -> sample().toCompletableFuture().join().problem() == null);
+        await().atMost(ONE_MINUTE)
+                .until(() -> hasty.sampleHealth(0, Phase.TRYING).toCompletableFuture().join().problem() == null);
     }
 
     @Test
@@ -63,7 +66,7 @@ class TrialHealthMonitorTest {
         TrialHealthMonitor late = new TrialHealthMonitor(task -> new Thread(() -> {
             start.acquireUninterruptibly();
             task.run();
-        }), List::of);
+        }), List::of, TimeLimits.PRODUCTION);
         assertThat(late.sampleHealth(0, Phase.TRYING).toCompletableFuture().join().problem()).contains("did not answer");
 
         // when the thread begins, then the application is well again

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.States;
@@ -187,7 +188,7 @@ class OwnPropertiesTest {
         List<String> setting = List.of("%orders.bank.url", "%orders.bank.uri");
         OwnProperties own = new OwnProperties("orders", active, FORMS, name -> setting.contains(name) ? setting : List.of());
         RaftConfigSource source = new RaftConfigSource(States.seenIn(state), name -> false, name -> false, FORMS,
-                hasName ? own : null, 270, true, Runnable::run);
+                hasName ? own : null, 270, true, Runnable::run, TimeLimits.PRODUCTION);
         NamesInterceptor interceptor = new NamesInterceptor();
         interceptor.protects(source);
         SmallRyeConfig config = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfiles(new ArrayList<>(active))

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
@@ -25,6 +26,13 @@ import io.quarkiverse.raftconfig.raft.Position;
 
 /** What the client does not ask a node for. */
 abstract class UnusedNode implements Node, Cluster {
+
+    /** The calls wait on real threads, so a stall of the machine must not end them. */
+    @Override
+    public TimeLimits limits() {
+        return new TimeLimits(10);
+    }
+
     @Override
     public CompletionStage<Void> firstState() {
         throw new UnsupportedOperationException();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
@@ -114,7 +115,7 @@ class ConsoleManyApplicationsIT {
 
     private FollowerNode follow(Build build) {
         NodeId id = new NodeId("follower-" + followers.size());
-        TcpFeedTransport transport = new TcpFeedTransport(loop, FeedSettings.of("127.0.0.1", 0, 1),
+        TcpFeedTransport transport = new TcpFeedTransport(loop, FeedSettings.of("127.0.0.1", 0, 1, TimeLimits.PRODUCTION),
                 new PeerSecurity(SecretCredentials.withFollowers(STORE.secret(), null, id), false), id);
         Random random = new Random();
         FollowerNode follower = new FollowerNode(id, new FollowerNode.Ports(loop, new Lanes(lane, lane, lane, () -> {

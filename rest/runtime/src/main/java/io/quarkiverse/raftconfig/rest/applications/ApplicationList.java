@@ -29,7 +29,6 @@ import io.smallrye.mutiny.Uni;
 
 /** Lists the running applications. It asks only the members, to which followers have reported. */
 public record ApplicationList(Node node) {
-    private static final long ANSWER_MILLIS = 1_500;
 
     public Uni<ResponseBuilder> read(Call call) {
         Caller caller = Caller.of(call);
@@ -40,7 +39,7 @@ public record ApplicationList(Node node) {
         SortedMap<NodeId, CompletableFuture<Frame.Census>> answers = new TreeMap<>();
         answers.put(status.identity().nodeId(), applications.census().toCompletableFuture());
         status.membership().replicas().forEach(replica -> answers.computeIfAbsent(replica.node(),
-                member -> applications.censusOf(member, ANSWER_MILLIS).toCompletableFuture()));
+                member -> applications.censusOf(member, node.limits().censusMillis()).toCompletableFuture()));
         return Responses.onWorker(() -> CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)))
                 .map(done -> {
                     ObjectNode view = view(Frame.Census.sum(answers.values().stream().map(CompletableFuture::join)), caller);

@@ -29,7 +29,6 @@ import io.quarkiverse.raftconfig.rest.http.Cursor;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.smallrye.mutiny.Uni;
@@ -105,7 +104,8 @@ public record ApplicationReads(Node node, NameRules names) {
 
     private Uni<Reply.Checked> ask(Build build, Inquiry inquiry) {
         Question.Check question = new Question.Check(build, inquiry.values(), inquiry);
-        return Responses.onWorker(() -> Members.requireMember(node).applications().ask(question, Timeout.DEFAULT.toMillis()))
+        long timeoutMillis = node.limits().request().toMillis();
+        return Responses.onWorker(() -> Members.requireMember(node).applications().ask(question, timeoutMillis))
                 .map(reply -> {
                     if (reply instanceof Reply.Checked checked) {
                         return checked;

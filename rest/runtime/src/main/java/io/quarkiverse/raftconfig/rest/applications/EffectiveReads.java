@@ -30,7 +30,6 @@ import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Cursor;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
@@ -78,7 +77,7 @@ public final class EffectiveReads {
         Cursor cursor = call.cursor();
         Caller.of(call).requireReadBelow(prefix);
         call.throwIfInvalid();
-        var pageRequest = new PeerRequest.Effective(Timeout.DEFAULT.toMillis(), limit, prefix,
+        var pageRequest = new PeerRequest.Effective(node.limits().request().toMillis(), limit, prefix,
                 cursor == null ? null : cursor.after(), Caller.of(call).rights().have(Right.ADMIN));
         return MemberAnswers.of(node, id, pageRequest, () -> Uni.createFrom().item(() -> page(pageRequest)))
                 .map(page -> page.has("next") ? Responses.ok(page).header("Link",

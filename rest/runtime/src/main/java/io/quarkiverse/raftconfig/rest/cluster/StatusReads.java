@@ -39,9 +39,6 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Shows the status of a node, from what it knows itself. */
 public final class StatusReads {
-    private static final long ANOTHER_NODE_MILLIS = 2_000;
-    /** How long a response waits for the disk. */
-    private static final Duration DISK = Duration.ofMillis(500);
 
     private final Node node;
     private final Schema schema;
@@ -75,14 +72,15 @@ public final class StatusReads {
     /** @param id of the member whose status is shown */
     public Uni<ResponseBuilder> read(Call call, String id) {
         Caller.of(call).requireAny();
-        return MemberAnswers.of(node, id, new PeerRequest.Status(ANOTHER_NODE_MILLIS), this::view).map(Responses::ok);
+        return MemberAnswers.of(node, id, new PeerRequest.Status(node.limits().statusMillis()), this::view)
+                .map(Responses::ok);
     }
 
     /** Completes without {@code freeBytes} if the disk does not respond. */
     public Uni<ObjectNode> view() {
         Uni<Optional<Long>> free = Uni.createFrom().item(() -> Optional.ofNullable(disk.freeBytes()))
                 .runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
-        return free.ifNoItem().after(DISK).recoverWithItem(Optional.empty())
+        return free.ifNoItem().after(Duration.ofMillis(node.limits().freeSpaceMillis())).recoverWithItem(Optional.empty())
                 .map(bytes -> view(node.status(), node.state(), bytes.orElse(null)));
     }
 

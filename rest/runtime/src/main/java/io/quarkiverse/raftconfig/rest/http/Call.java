@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
@@ -29,19 +30,17 @@ public final class Call {
     private final HttpHeaders headers;
     private final RoutingContext context;
     private final byte @Nullable [] sent;
+    private final TimeLimits limits;
     private final Checks checks = new Checks();
     private final SortedSet<String> known = new TreeSet<>();
 
-    public Call(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        this(uri, headers, context, null);
-    }
-
     /** @param sent the body that Quarkus REST has read; null if there is none, or {@code RequestBody} has read it */
-    public Call(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
+    public Call(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent, TimeLimits limits) {
         this.uri = uri;
         this.headers = headers;
         this.context = context;
         this.sent = sent;
+        this.limits = limits;
     }
 
     public HttpHeaders headers() {
@@ -132,7 +131,7 @@ public final class Call {
     }
 
     public Timeout timeout() {
-        return Timeout.of(get("timeout"), checks);
+        return Timeout.of(get("timeout"), checks, limits);
     }
 
     /** How to read. Call this after everything else was checked. */

@@ -7,27 +7,28 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
+
 /**
  * How long a request may take.
  *
  * @param begunNanos when it arrived, on the clock of {@link System#nanoTime}
  */
 public record Timeout(Duration whole, long begunNanos) {
-    public static final Duration DEFAULT = Duration.ofSeconds(5);
 
     private static final Pattern FORM = Pattern.compile("([0-9]{1,9})(ms|s)");
     private static final Duration MAX = Duration.ofSeconds(60);
     private static final Duration MIN = Duration.ofMillis(1);
 
     /** @param text null for the default */
-    static Timeout of(@Nullable String text, Checks checks) {
-        Duration whole = text == null ? DEFAULT : duration(text);
-        if (whole == null) {
+    static Timeout of(@Nullable String text, Checks checks, TimeLimits limits) {
+        Duration whole = text == null ? null : duration(text);
+        if (text != null && whole == null) {
             checks.addViolation("timeout", "must be a duration such as 300ms or 2s");
-        } else if (whole.isZero() || whole.compareTo(MAX) > 0) {
+        } else if (whole != null && (whole.isZero() || whole.compareTo(MAX) > 0)) {
             checks.addViolation("timeout", "must be greater than 0 and at most 60s");
         }
-        return new Timeout(whole == null ? DEFAULT : whole, System.nanoTime());
+        return new Timeout(whole == null ? limits.request() : whole, System.nanoTime());
     }
 
     /** A duration such as {@code 300ms} or {@code 2s}; null if the text has another form. */

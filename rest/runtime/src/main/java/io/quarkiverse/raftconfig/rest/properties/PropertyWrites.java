@@ -42,7 +42,7 @@ public final class PropertyWrites {
     }
 
     public Uni<ResponseBuilder> rehearse() {
-        WriteRequest request = WriteRequest.rehearsal();
+        WriteRequest request = WriteRequest.rehearsal(client.limits());
         return write(request, request.transaction(null, List.of(new Change("rehearsal", "1", expectation(request)))),
                 written -> written(written, request));
     }

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -50,9 +51,9 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
     private static final Pattern IDEMPOTENCY_KEY = Pattern.compile("[ -~]{1,255}");
 
     /** A dry run without conditions. */
-    static WriteRequest rehearsal() {
+    static WriteRequest rehearsal(TimeLimits limits) {
         return new WriteRequest(new Caller("", Rights.ALL, null), true, false, false, false, false, null,
-                new Timeout(Timeout.DEFAULT, System.nanoTime()), null, Schedule.NOW, null, false, null);
+                new Timeout(limits.request(), System.nanoTime()), null, Schedule.NOW, null, false, null);
     }
 
     /** @param parameters of the operation, besides {@code timeout}, {@code leaveOut}, {@code unjudged} and {@code until} */

@@ -39,7 +39,6 @@ public final class SpringReads {
     private static final MediaType SPRING = new MediaType("application", "vnd.spring-cloud.config-server.v2+json");
     /** What Spring sends in place of a slash in a label. */
     private static final String SLASH = "(_)";
-    private static final ReadOptions CONFIRMED = ReadOptions.LINEARIZABLE.withTimeout(Duration.ofSeconds(2));
     /** Spring's own server also has files, at <code>{label}/{application}-{profile}.yml</code>. */
     private static final Pattern FILE = Pattern.compile(".*\\.(ya?ml|properties|json)");
     /** Each label is searched for each profile. */
@@ -59,12 +58,14 @@ public final class SpringReads {
     private final ConfigClient client;
     private final NameRules names;
     private final Shadows shadows;
+    private final ReadOptions confirmed;
 
     public SpringReads(Responses responses, ConfigClient client, Shadows shadows) {
         this.responses = responses;
         this.client = client;
         this.names = client.validator().names();
         this.shadows = shadows;
+        this.confirmed = ReadOptions.LINEARIZABLE.withTimeout(Duration.ofMillis(client.limits().springReadMillis()));
     }
 
     public Uni<ResponseBuilder> read(Call call, Address address, String application, String profiles, String label) {
@@ -82,7 +83,7 @@ public final class SpringReads {
         }
         call.throwIfInvalid();
         Dialect dialect = type.equals(SPRING) ? Dialect.SPRING : Dialect.QUARKUS;
-        Uni<VisibleState> read = address == Address.CURRENT ? client.read(CONFIRMED) : newest();
+        Uni<VisibleState> read = address == Address.CURRENT ? client.read(confirmed) : newest();
         return read.emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(state -> {
             List<String> unknown = address == Address.LENIENT ? List.of() : sources.unknownLabels(state.table());
             if (!unknown.isEmpty()) {
@@ -99,7 +100,7 @@ public final class SpringReads {
 
     /** Without a leader, the last known values: other applications can start then too, as the replicas can. */
     private Uni<VisibleState> newest() {
-        return client.read(CONFIRMED).onFailure(NoLeader.class)
+        return client.read(confirmed).onFailure(NoLeader.class)
                 .recoverWithUni(failure -> client.state().revision() == 0 ? Uni.createFrom().failure(failure)
                         : Uni.createFrom().item(client.state()));
     }

@@ -55,7 +55,7 @@ public final class NodeCalls {
     }
 
     public Deadline deadline(Duration timeout) {
-        return Deadline.after(timeout, node);
+        return Deadline.after(node.limits().request(timeout), node);
     }
 
     public CompletableFuture<PublishedState> reading(ReadOptions options) {

@@ -10,6 +10,7 @@ import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Checked;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
@@ -379,6 +380,11 @@ public final class FollowerNode implements Node {
     @Override
     public long nowMillis() {
         return loop.nowMillis();
+    }
+
+    @Override
+    public TimeLimits limits() {
+        return loop.limits();
     }
 
     @Override

@@ -68,7 +68,7 @@ public final class ConductedTrial {
         this.trial = trial;
         this.conductor = new Conductor(loop.nowMillis(), trial, values.revision(), values.changes(),
                 leftOut(values, builds.get()),
-                values.about(), values.acceptsUnjudged());
+                values.about(), values.acceptsUnjudged(), loop.limits());
         this.builds = builds;
         this.values = values;
         loop.execute(this::beat);

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.OtherMembers;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
@@ -21,18 +22,20 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 public final class NodesBelow implements Participant.Below {
     /** More links than a node ever has to followers. */
     private static final long FIRST_MEMBER = 1L << 48;
-    private static final long ANSWER_MILLIS = 2_000;
 
     private final OtherMembers others;
     private final Supplier<Followers> followers;
     private final Supplier<@Nullable NodeId> leader;
+    private final TimeLimits limits;
     private final Map<NodeId, Long> members = new ConcurrentSkipListMap<>();
     private long lastMember = FIRST_MEMBER;
 
-    public NodesBelow(OtherMembers others, Supplier<Followers> followers, Supplier<@Nullable NodeId> leader) {
+    public NodesBelow(OtherMembers others, Supplier<Followers> followers, Supplier<@Nullable NodeId> leader,
+            TimeLimits limits) {
         this.others = others;
         this.followers = followers;
         this.leader = leader;
+        this.limits = limits;
     }
 
     /** Each connection has a number of its own, so that a restarted member is not taken for the same process. */
@@ -64,7 +67,7 @@ public final class NodesBelow implements Participant.Below {
             return;
         }
         var unused = others.ask(member -> Long.valueOf(link).equals(members.get(member)), FrameCodec.encode(frame),
-                ANSWER_MILLIS).thenAccept(answers -> answers.forEach(it -> {
+                limits.trialAnswerMillis()).thenAccept(answers -> answers.forEach(it -> {
                     if (FrameCodec.decode(it) instanceof Frame.Tried tried) {
                         answer.accept(tried);
                     }

@@ -44,7 +44,8 @@ public final class ParticipantHost {
 
     public synchronized void runs(Application application) {
         this.application = application;
-        participant = new Participant(new LocalInstance(node, application.build(), number), application::declares);
+        participant = new Participant(new LocalInstance(node, application.build(), number), application::declares,
+                loop.limits());
     }
 
     /** Handles a frame from the parent node, and passes it on. Returns the answer. */

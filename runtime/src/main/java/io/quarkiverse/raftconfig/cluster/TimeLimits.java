@@ -1,0 +1,142 @@
+package io.quarkiverse.raftconfig.cluster;
+
+import java.time.Duration;
+
+import io.quarkiverse.raftconfig.WriteOptions;
+
+/**
+ * How long a node waits for something that usually takes milliseconds, before it gives up. These limits are not settings.
+ * Tests stretch them, so that a stall of the machine does not change an outcome. A longer limit costs time only if it expires.
+ * <p>
+ * Pauses, ticks and delays between attempts are not limits. They are constants of their classes.
+ *
+ * @param factor by which all limits are longer than in production
+ */
+public record TimeLimits(int factor) {
+
+    public static final TimeLimits PRODUCTION = new TimeLimits(1);
+
+    /** The system property with the factor. Only for tests. */
+    public static final String FACTOR_PROPERTY = "raft-config.test.time-factor";
+
+    private static final int FACTOR_MAX = 100;
+
+    public TimeLimits {
+        if (factor < 1 || factor > FACTOR_MAX) {
+            throw new IllegalArgumentException(FACTOR_PROPERTY + " must be from 1 to " + FACTOR_MAX + ", but is " + factor);
+        }
+    }
+
+    /** Must not be called by a static initializer, which a native executable runs during its build. */
+    public static TimeLimits ofThisProcess() {
+        return new TimeLimits(Integer.getInteger(FACTOR_PROPERTY, 1));
+    }
+
+    /** The timeout of a read or write whose caller has not chosen one. */
+    public Duration request() {
+        return WriteOptions.DEFAULTS.timeout().multipliedBy(factor);
+    }
+
+    /** The timeout of a read or write with {@code timeout} in its options. Only the default is stretched. */
+    public Duration request(Duration timeout) {
+        return timeout.equals(WriteOptions.DEFAULTS.timeout()) ? request() : timeout;
+    }
+
+    /** How much longer than its timeout a blocking call waits, in case the node does not respond at all. */
+    public int blockingGraceMillis() {
+        return 1_000 * factor;
+    }
+
+    /** For a majority to confirm a read of a client of Spring Cloud Config. */
+    public int springReadMillis() {
+        return 2_000 * factor;
+    }
+
+    /** For another application to check the values of a write. */
+    public int checkMillis() {
+        return 1_000 * factor;
+    }
+
+    /** For another member to accept the list of builds. */
+    public int announceMillis() {
+        return 5_000 * factor;
+    }
+
+    /** For another member to count its instances. */
+    public int censusMillis() {
+        return 1_500 * factor;
+    }
+
+    /** For another member to return its status. */
+    public int statusMillis() {
+        return 2_000 * factor;
+    }
+
+    /** For the disk to return its free space. */
+    public int freeSpaceMillis() {
+        return 500 * factor;
+    }
+
+    /** For a node to answer a frame of a trial. One that does not answer the first frame is of an earlier version. */
+    public int trialAnswerMillis() {
+        return 2_000 * factor;
+    }
+
+    /** How long a node continues a trial without a frame from its parent, and how long a child may be silent. */
+    public int trialSilenceMillis() {
+        return 5_000 * factor;
+    }
+
+    /** For all instances to report whether they can take part in a trial. */
+    public int trialCallMillis() {
+        return 6_000 * factor;
+    }
+
+    /** For the last answers after the end of a step of a trial. */
+    public int trialGraceMillis() {
+        return 6_000 * factor;
+    }
+
+    /** For all judges together to take one health sample. */
+    public int sampleSeconds() {
+        return 3 * factor;
+    }
+
+    /** Without a sample this recent, an application does not count as healthy. Longer than {@link #sampleSeconds}. */
+    public int sampleAgeMillis() {
+        return 5_000 * factor;
+    }
+
+    /** For beans to get the values of a trial. Shorter than {@link #sampleSeconds}. */
+    public int trialBeansSeconds() {
+        return 2 * factor;
+    }
+
+    /** During a trial, an HTTP request that takes longer counts as failed. */
+    public int trialRequestSeconds() {
+        return 3 * factor;
+    }
+
+    /** For a new connection to identify itself. */
+    public int handshakeMillis() {
+        return 3_000 * factor;
+    }
+
+    /**
+     * After this time, a silent peer counts as dead. It is the election timeout, within bounds: a garbage collection is no
+     * reason to reconnect.
+     */
+    public int peerSilenceMillis(int electionTimeoutMillis) {
+        return Math.max(500, Math.min(3_000, electionTimeoutMillis)) * factor;
+    }
+
+    /** For a node that stops to hand over its leadership and to finish its requests. */
+    public int handOverMillis() {
+        return 500 * factor;
+    }
+
+    /** For a reader to get from the names of a list to its values, with a pause for garbage collection. */
+    public int listReadSeconds() {
+        return 2 * factor;
+    }
+}
