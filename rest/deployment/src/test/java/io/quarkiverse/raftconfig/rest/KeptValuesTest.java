@@ -1,5 +1,9 @@
 package io.quarkiverse.raftconfig.rest;
 
+import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.ConfigStore;
+import static org.awaitility.Durations.ONE_MINUTE;
+import static org.awaitility.Awaitility.await;
 import static io.restassured.RestAssured.get;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,6 +35,9 @@ class KeptValuesTest {
     @Inject
     Sign sign;
 
+    @Inject
+    ConfigStore store;
+
     @Test
     void aFieldIsNamedThoughAnotherReaderFollows() {
         for (boolean isDryRun : List.of(true, false)) {
@@ -49,6 +56,13 @@ class KeptValuesTest {
         }
 
         assertThat(get(API + "status").header("Stamp")).isEqualTo("old");
+    }
+
+    @Test
+    void aFilterMayHaveALiveValue() {
+        get(API + "status").then().header("Discount", "0");
+        store.put("filter.discount", "7");
+        await().atMost(ONE_MINUTE).untilAsserted(() -> get(API + "status").then().header("Discount", "7"));
     }
 
     private static JsonPath put(String name, boolean isDryRun) {
@@ -72,6 +86,18 @@ class KeptValuesTest {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
             response.getHeaders().add("Stamp", stamp);
+        }
+    }
+
+    /** Quarkus REST creates it before the node starts. */
+    @Provider
+    public static class Discounts implements ContainerResponseFilter {
+        @ConfigProperty(name = "filter.discount", defaultValue = "0")
+        LiveValue<Integer> discount;
+
+        @Override
+        public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+            response.getHeaders().add("Discount", discount.get());
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.quarkiverse.raftconfig.test;
 
-import static io.restassured.RestAssured.given;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
-import static org.hamcrest.Matchers.equalTo;
 
 import java.time.Duration;
 import java.util.List;
@@ -16,10 +16,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.validation.constraints.Max;
-import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.container.ContainerResponseContext;
-import jakarta.ws.rs.container.ContainerResponseFilter;
-import jakarta.ws.rs.ext.Provider;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.MDC;
@@ -44,7 +40,7 @@ import io.smallrye.config.WithDefault;
 class LiveValueTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(Shop.class, Terms.class, Till.class, Discounts.class)
+            .withApplicationRoot(jar -> jar.addClasses(Shop.class, Terms.class, Till.class)
                     .addAsResource(new StringAsset("""
                             shop.name=Cups
                             shop.sign=${shop.name} & Saucers
@@ -65,6 +61,9 @@ class LiveValueTest {
 
     @Inject
     ConfigSnapshot snapshot;
+
+    @Inject
+    PropertyUses uses;
 
     @Test
     void aPropertyIsWhatTheWholeConfigurationSays() {
@@ -134,8 +133,7 @@ class LiveValueTest {
     @Test
     void whoWritesIsToldThatItIsLive() {
         for (String name : List.of("shop.discount", "terms.discount")) {
-            given().contentType("text/plain").body("1").queryParam("dryRun", true).put("/raft-config/v1/properties/" + name)
-                    .then().body("effect", equalTo("live"));
+            assertThat(uses.effect(name)).as(name).isEqualTo(Effect.LIVE);
         }
     }
 
@@ -194,13 +192,6 @@ class LiveValueTest {
         }
     }
 
-    @Test
-    void aFilterMayHaveOne() {
-        given().get("/raft-config/v1/status").then().header("Discount", "0");
-        store.put("filter.discount", "7");
-        await().atMost(ONE_MINUTE).untilAsserted(() -> given().get("/raft-config/v1/status").then().header("Discount", "7"));
-    }
-
     @Singleton
     public static class Shop {
         @ConfigProperty(name = "shop.discount", defaultValue = "0")
@@ -229,18 +220,6 @@ class LiveValueTest {
 
         @Inject
         LiveValue<Terms> terms;
-    }
-
-    /** Quarkus REST creates it before the node starts. */
-    @Provider
-    public static class Discounts implements ContainerResponseFilter {
-        @ConfigProperty(name = "filter.discount", defaultValue = "0")
-        LiveValue<Integer> discount;
-
-        @Override
-        public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            response.getHeaders().add("Discount", discount.get());
-        }
     }
 
     @Unremovable
