@@ -85,6 +85,17 @@
                             <goal>add-test-source</goal>
                         </goals>
                     </execution>
+                    <execution>
+                        <id>testing</id>
+                        <goals>
+                            <goal>add-test-source</goal>
+                        </goals>
+                        <configuration>
+                            <sources>
+                                <source>../../deployment/src/testing/java</source>
+                            </sources>
+                        </configuration>
+                    </execution>
                 </executions>
             </plugin>
             <plugin>

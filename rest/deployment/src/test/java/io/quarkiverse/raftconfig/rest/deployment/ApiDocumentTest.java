@@ -30,8 +30,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 
-import io.quarkiverse.raftconfig.test.ApiOperations;
-import io.quarkiverse.raftconfig.test.Curl;
+import io.quarkiverse.raftconfig.rest.ApiOperations;
+import io.quarkiverse.raftconfig.rest.docs.Curl;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.openapi.api.SmallRyeOpenAPI;
 

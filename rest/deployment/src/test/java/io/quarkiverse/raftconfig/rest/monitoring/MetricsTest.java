@@ -1,0 +1,77 @@
+package io.quarkiverse.raftconfig.rest.monitoring;
+
+import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import io.quarkus.builder.Version;
+import io.quarkus.maven.dependency.Dependency;
+import io.quarkus.test.QuarkusUnitTest;
+
+/** An application with a registry has the metrics that {@code docs/metrics.md} lists. */
+@Tag("thorough")
+class MetricsTest {
+    private static final Path PAGE = Path.of("../../docs/metrics.md");
+    private static final Pattern DOCUMENTED = Pattern.compile("`(raft\\.config\\.[a-z.]+)`(?=[^|]*\\| )");
+    private static final Pattern SCRAPED = Pattern.compile(
+            "^(raft_config_\\w+?)(_total|_bytes|_days|_seconds_(count|sum|max))?[{ ]",
+            Pattern.MULTILINE);
+    /** Those that a cluster of one without certificate files does not have. */
+    private static final Set<String> OF_OTHERS = Set.of("raft.config.peer.round.trip", "raft.config.peer.lag",
+            "raft.config.certificate.remaining");
+
+    @RegisterExtension
+    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
+            .withEmptyApplication()
+            .setForcedDependencies(List.of(
+                    Dependency.of("io.quarkus", "quarkus-micrometer-registry-prometheus", Version.getVersion())));
+
+    private static String scraped() {
+        return given().get("/q/metrics").then().statusCode(200).extract().asString();
+    }
+
+    @Test
+    void showsWhatTheDocsList() throws IOException {
+        // given a node that has written, read and taken a snapshot
+        given().contentType("text/plain").body("1").put("/raft-config/v1/properties/shop.a").then().statusCode(201);
+        given().get("/raft-config/v1/properties/shop.a").then().statusCode(200);
+        String node = given().get("/raft-config/v1/status").header("Raft-Config-Node");
+        given().contentType("application/json").body("{\"nodeId\": \"" + node + "\"}").post("/raft-config/v1/snapshots").then()
+                .statusCode(200);
+
+        // then it has each documented metric, and no other
+        Set<String> documented = DOCUMENTED.matcher(Files.readString(PAGE)).results().map(it -> it.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> names = SCRAPED.matcher(scraped()).results().map(it -> it.group(1).replace('_', '.'))
+                .collect(Collectors.toCollection(TreeSet::new));
+        assertThat(documented).containsAll(OF_OTHERS);
+        documented.removeAll(OF_OTHERS);
+        assertThat(names).isEqualTo(documented);
+    }
+
+    @Test
+    void countsByOutcome() {
+        // when one write is applied, and another is rejected
+        given().contentType("text/plain").body("1").put("/raft-config/v1/properties/shop.b").then().statusCode(201);
+        given().contentType("text/plain").header("If-Match", "\"1000\"").body("1").put("/raft-config/v1/properties/shop.b")
+                .then().statusCode(412);
+
+        // then both are counted, and no name or value is shown
+        assertThat(scraped()).containsPattern("raft_config_writes_seconds_count\\{.*outcome=\"applied\".*} [1-9]")
+                .containsPattern("raft_config_writes_seconds_count\\{.*outcome=\"rejected\".*} [1-9]")
+                .containsPattern("raft_config_leading(\\{.*})? 1")
+                .doesNotContain("shop.b");
+    }
+}

@@ -1,0 +1,27 @@
+package io.quarkiverse.raftconfig.rest.monitoring;
+
+import static io.restassured.RestAssured.when;
+import static org.hamcrest.Matchers.hasSize;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import io.quarkus.test.QuarkusUnitTest;
+
+/** Applications turn off single health checks by the names of their classes. */
+@Tag("thorough")
+class OneHealthCheckTest {
+    @RegisterExtension
+    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
+            .withEmptyApplication()
+            .overrideRuntimeConfigKey("quarkus.smallrye-health.check.\""
+                    + "io.quarkiverse.raftconfig.health.RaftConfigReadinessCheck\".enabled", "false");
+
+    @Test
+    void canBeTurnedOff() {
+        when().get("/q/health/ready").then().statusCode(200).body("checks", hasSize(0));
+        when().get("/q/health/live").then().statusCode(200).body("checks", hasSize(1));
+        when().get("/q/health/started").then().statusCode(200).body("checks", hasSize(1));
+    }
+}

@@ -1,0 +1,34 @@
+package io.quarkiverse.raftconfig.rest.openapi;
+
+import static io.restassured.RestAssured.when;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.not;
+
+import java.util.List;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import io.quarkiverse.raftconfig.rest.GreetingResource;
+import io.quarkus.builder.Version;
+import io.quarkus.maven.dependency.Dependency;
+import io.quarkus.test.QuarkusUnitTest;
+
+/** An application can serve the API, and leave it out of its OpenAPI document. */
+@Tag("thorough")
+class OpenApiLeftOutTest {
+    @RegisterExtension
+    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
+            .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-smallrye-openapi", Version.getVersion())))
+            .withApplicationRoot(jar -> jar.addClass(GreetingResource.class))
+            .overrideConfigKey("quarkus.raft-config.rest.openapi", "false")
+            .overrideConfigKey("greeting", "Hello");
+
+    @Test
+    void hasOnlyTheOperationsOfTheApplication() {
+        when().get("/raft-config/v1/status").then().statusCode(200);
+        when().get("/q/openapi").then().statusCode(200).body(containsString("/greeting"))
+                .body(not(containsString("/raft-config"))).body(not(containsString("RaftConfig")));
+    }
+}

@@ -1,0 +1,142 @@
+package io.quarkiverse.raftconfig.rest.openapi;
+
+import static io.restassured.RestAssured.given;
+import static io.restassured.RestAssured.when;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import io.quarkiverse.raftconfig.rest.ApiOperations;
+import io.quarkiverse.raftconfig.rest.GreetingResource;
+import io.quarkus.builder.Version;
+import io.quarkus.maven.dependency.Dependency;
+import io.quarkus.test.QuarkusUnitTest;
+import io.restassured.path.json.JsonPath;
+import io.restassured.response.Response;
+import io.restassured.specification.RequestSpecification;
+
+/** The OpenAPI document of an application includes this API at its configured path, next to the application's own. */
+@Tag("thorough")
+class OpenApiTest {
+    private static final Set<String> VERBS = Set.of("get", "put", "post", "patch", "delete", "head", "options", "trace");
+    /** The client begins each path with the root path of the application. */
+    private static final String ROOT = "/shop";
+    private static final String API = "/rest/config/v1";
+
+    @RegisterExtension
+    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
+            .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-smallrye-openapi", Version.getVersion())))
+            .withApplicationRoot(jar -> jar.addClasses(GreetingResource.class, ApiOperations.class, Documented.class))
+            .overrideConfigKey("quarkus.http.root-path", ROOT)
+            .overrideConfigKey("quarkus.rest.path", "/rest")
+            .overrideConfigKey("quarkus.raft-config.rest.path", "/config/")
+            .overrideConfigKey("greeting", "Hello");
+
+    @Test
+    void hasAllOperationsOfTheApiAndTheApplication() {
+        // given an application with its own API, and configured paths for both
+        when().get("/rest/greeting").then().statusCode(200);
+        when().get(API + "/status").then().statusCode(200);
+
+        // when its document is read
+        JsonPath document = document();
+
+        // then it has both APIs
+        Map<String, Map<String, Object>> paths = document.getMap("paths");
+        SortedSet<String> documented = new TreeSet<>();
+        paths.forEach((path, item) -> item.keySet().stream().filter(VERBS::contains)
+                .forEach(verb -> documented.add(verb.toUpperCase(Locale.ROOT) + " " + path)));
+        SortedSet<String> answered = ApiOperations.all(ROOT + API);
+        answered.add("GET " + ROOT + "/rest/greeting");
+        assertThat(documented).isEqualTo(answered);
+    }
+
+    @Test
+    void documentsTheHeadersOfAllResponses() {
+        JsonPath document = document();
+        for (String answer : List.of("paths.'" + ROOT + API + "/properties/{name}'.put.responses.'201'",
+                "components.responses.RaftConfigNoLeader")) {
+            assertThat(document.getMap(answer + ".headers")).as(answer)
+                    .containsKeys("Raft-Config-Revision", "Raft-Config-Node", "Raft-Config-Leader");
+        }
+    }
+
+    @Test
+    void matchesTheResponses() throws IOException {
+        // given the document
+        ObjectMapper json = new ObjectMapper();
+        Documented documented = new Documented(json.readTree(document().prettify()));
+
+        // when the API gets valid and invalid requests
+        String self = given().get(API + "/status").header("Raft-Config-Node");
+        Map<String, Response> answers = new LinkedHashMap<>();
+        answers.put("put /properties/{name}", text("1").put(API + "/properties/a.b"));
+        answers.put("get /properties/{name}", given().get(API + "/properties/a.b"));
+        answers.put("get /properties", given().queryParam("limit", 1).get(API + "/properties"));
+        answers.put("patch /properties", given().contentType("application/merge-patch+json")
+                .body("{\"a.secret\": \"1\", \"a.c\": null}").patch(API + "/properties"));
+        answers.put("get /properties/{name}/history", given().get(API + "/properties/a.b/history"));
+        answers.put("get /revisions", given().get(API + "/revisions"));
+        answers.put("get /revisions/{revision}", given().get(API + "/revisions/1"));
+        answers.put("get /diff", given().queryParam("from", 0).get(API + "/diff"));
+        answers.put("post /transactions", json("{\"compare\": [{\"name\": \"a.b\", \"absent\": true}], \"failure\": "
+                + "[{\"name\": \"a.d\", \"value\": \"1\"}]}").post(API + "/transactions"));
+        answers.put("post /rollbacks", json("{\"toRevision\": 1, \"prefix\": \"a.d\"}").post(API + "/rollbacks"));
+        answers.put("get /export", given().queryParam("format", "json").get(API + "/export"));
+        answers.put("post /import", json("{\"a.e\": \"1\"}").header("If-Match", "*").post(API + "/import"));
+        answers.put("delete /properties/{name}", given().delete(API + "/properties/a.b"));
+        for (String address : List.of("/spring", "/spring-strict", "/spring-current")) {
+            answers.put("get " + address + "/{application}/{profiles}", given().get(API + address + "/orders/prod"));
+            answers.put("get " + address + "/{application}/{profiles}/{label}",
+                    given().get(API + address + "/orders/default/a."));
+        }
+        answers.put("get /status", given().get(API + "/status"));
+        answers.put("get /nodes/{id}/status", given().get(API + "/nodes/" + self + "/status"));
+        answers.put("get /caller", given().get(API + "/caller"));
+        answers.put("get /schema", given().get(API + "/schema"));
+        answers.put("get /nodes/{id}/effective", given().get(API + "/nodes/" + self + "/effective"));
+        answers.put("get /members", given().get(API + "/members"));
+        answers.put("put /members", json("{\"members\": [{\"id\": \"" + self + "\"}]}").header("If-Match",
+                given().get(API + "/members").header("ETag")).put(API + "/members"));
+        answers.put("post /members", json("{\"id\": \"b\"}").post(API + "/members"));
+        answers.put("delete /members/{id}", given().header("If-Match", "\"0\"").delete(API + "/members/" + self));
+        answers.put("post /leader/transfer", json("{\"to\": \"" + self + "\"}").post(API + "/leader/transfer"));
+        answers.put("post /snapshots", json("{\"nodeId\": \"" + self + "\"}").post(API + "/snapshots"));
+        answers.put("get /backup", given().queryParam("x", 1).get(API + "/backup"));
+        answers.put("post /restore", given().contentType("application/octet-stream").body(given().get(API + "/backup")
+                .asByteArray()).post(API + "/restore"));
+
+        // then each response matches the document
+        for (Map.Entry<String, Response> answer : answers.entrySet()) {
+            String[] operation = answer.getKey().split(" ", 2);
+            Response given = answer.getValue();
+            documented.assertKnows(ROOT + API + operation[1], operation[0], given.statusCode(),
+                    given.contentType().replaceAll(";.*", ""), json.readTree(given.asByteArray()));
+        }
+    }
+
+    private static RequestSpecification text(String body) {
+        return given().contentType("text/plain").body(body);
+    }
+
+    private static RequestSpecification json(String body) {
+        return given().contentType("application/json").body(body);
+    }
+
+    private static JsonPath document() {
+        return given().queryParam("format", "json").get("/q/openapi").then().statusCode(200).extract().jsonPath();
+    }
+}
