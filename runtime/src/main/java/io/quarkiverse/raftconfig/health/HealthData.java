@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.raft.Role;
 
 /**
  * The fields that all checks show. Each check is a class with a lasting name: applications turn off single checks with
@@ -34,7 +33,7 @@ final class HealthData {
                 .withData("revision", status.revision())
                 .withData("voters", status.voters())
                 .withData("reachableVoters", status.reachableVoters());
-        if (status.role() == Role.OBSERVER && status.hasState()) {
+        if (status.isFollower() && status.hasState()) {
             response.withData("ageMillis", health.ageMillis());
         }
         if (!health.startupValues().equals("all")) {

@@ -5,14 +5,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
-import io.quarkiverse.raftconfig.raft.Role;
 
 /** Why a check is down. Each method returns null if there is no reason. */
 record Reasons(NodeHealth health, NodeStatus status) {
     /** A follower only runs without a state if its application has chosen to start with the deployed values. */
     @Nullable
     String notStarted() {
-        return status.hasState() || status.role() == Role.OBSERVER ? null : waits();
+        return status.hasState() || status.isFollower() ? null : waits();
     }
 
     @Nullable
@@ -29,7 +28,7 @@ record Reasons(NodeHealth health, NodeStatus status) {
         String withoutValues = withoutValues();
         if (withoutValues != null) {
             return withoutValues;
-        } else if (status.role() == Role.OBSERVER) {
+        } else if (status.isFollower()) {
             return status.caughtUp() ? null
                     : "no member has confirmed the values for " + TimeUnit.MILLISECONDS.toSeconds(health.ageMillis())
                             + " s; the application has the last known values";

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -17,12 +16,12 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.runtime.answer.InquiryAnswers;
 import io.quarkiverse.raftconfig.runtime.answer.InquiryChecks;
 import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
 import io.quarkiverse.raftconfig.runtime.answer.LocalChecks;
@@ -105,11 +104,12 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Keepers keep
         DeclaredValues values = new DeclaredValues(schema, configPhase.config(), sourcePhase().recipe(), validator,
                 configPhase.classes());
         RaftConfigSettings settings = sourcePhase().node().settings().mapping();
+        Node node = sourcePhase().node().node();
         // With these settings the store is known to be shared, also while the other application is down.
         boolean isShared = hasName() || settings.followers().settings();
         return new LocalChecks(schema, uses, values,
                 new NextStart(schema, uses, hypothetical, values, new MappingValidator(() -> validator)),
-                profile -> isShared || sourcePhase().node().node().isProfileOfAnother(profile),
+                profile -> isShared || node.isProfileOfAnother(profile),
                 settings.followers().settings());
     }
 
@@ -153,39 +153,38 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Keepers keep
     /** From now on, other nodes can ask whether the application can use new values. */
     void answerOtherNodes() {
         SourcePhase sourcePhase = sourcePhase();
-        EmbeddedNode node = sourcePhase.node();
-        Build build = build();
+        EmbeddedNode embedded = sourcePhase.node();
+        Node node = embedded.node();
         Executor workers = task -> Arc.container().instance(CallingThread.class).get().others().execute(task);
-        InquiryAnswers answers = new InquiryAnswers(node.node(), node.encryption(), parts(), this::checksOf, workers,
-                node::later);
-        node.onNotifier(() -> {
-            node.node().runs(new LocalApplication(build, uses, answers,
-                    () -> CompletableFuture.completedFuture(this).thenApplyAsync(ApplicationPhase::condition, workers),
-                    sourcePhase.view()::tries, parts(),
-                    sourcePhase.values().areAll()
-                            ? TrialHealthMonitor.ofApplication(configPhase.liveValues(), node.node().limits())
-                            : null));
-            Loop.unlessStopped(() -> TypedSecrets.watch(node, sourcePhase.schema()));
+        LocalApplication.Trials trials = new LocalApplication.Trials(uses, sourcePhase.view()::tries,
+                sourcePhase.values().areAll() ? TrialHealthMonitor.ofApplication(configPhase.liveValues(), node.limits())
+                        : null);
+        LocalApplication application = new LocalApplication(build(), node, embedded.encryption(), parts(), this::checksOf,
+                this::condition, trials, workers, embedded::later);
+        embedded.onNotifier(() -> {
+            node.runs(application);
+            Loop.unlessStopped(() -> TypedSecrets.watch(embedded, sourcePhase.schema()));
         });
     }
 
     /** Called after the last observer of the start. From now on, counts reads, and notes when beans are created. */
     void startHasEnded(Executor workers) {
         SourcePhase sourcePhase = sourcePhase();
+        Node node = sourcePhase.node().node();
         sourcePhase.attempt().succeeded();
         uses.startHasEnded(task -> Loop.unlessStopped(() -> workers.execute(task)));
         if (sourcePhase.values().areAll()) {
             OldValuesWatch watch = new OldValuesWatch(this, workers);
             sourcePhase.afterEachChange(watch::changed);
             sourcePhase.node().onNotifier(() -> watch.changed(sourcePhase.view().now()));
-            if (sourcePhase.node().node().cluster() == null) {
+            if (node.isFollower()) {
                 watch.pollFailures();
             }
-        } else if (sourcePhase.node().node().cluster() == null) {
+        } else if (node.isFollower()) {
             // The application sees no changes, so one report is enough.
-            Loop.unlessStopped(() -> sourcePhase.node().node().reportCondition(condition()));
+            Loop.unlessStopped(() -> node.reportCondition(condition()));
         }
-        if (sourcePhase.node().node().cluster() == null) {
+        if (node.isFollower()) {
             Loop.unlessStopped(() -> workers.execute(this::warmUpChecks));
         }
     }

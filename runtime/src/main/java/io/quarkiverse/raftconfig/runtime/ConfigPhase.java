@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
-import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.runtime.schema.References;
 import io.quarkiverse.raftconfig.runtime.settings.PrefixNames;
 import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
@@ -23,7 +22,7 @@ import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
- * The application's configuration is complete. Its cached names, the live values and the log levels follow each change.
+ * The application's configuration is complete. Its cached names, live values and log levels are updated after each change.
  *
  * @param classes loads the application's classes
  */
@@ -69,17 +68,17 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
         SecuritySettingsInterceptor.readAll(config.getPropertyNames().iterator(), config::getConfigValue);
         sourcePhase.source().protectedNamesChanged();
         References.restrict(config, sourcePhase.source(), names, sourcePhase.schema());
-        String ignored = sourcePhase.node().node().state().visible().table().properties().keySet().stream()
+        EmbeddedNode embedded = sourcePhase.node();
+        Set<String> stored = embedded.node().state().visible().table().properties().keySet();
+        String ignored = stored.stream()
                 .filter(name -> names.referringSetting(name) != null)
                 .map(name -> name + " by " + names.referringSetting(name)).collect(Collectors.joining(", "));
         if (!ignored.isEmpty()) {
-            RaftConfigLog.LOG.referencesIgnored(sourcePhase.node().id(), ignored);
+            RaftConfigLog.LOG.referencesIgnored(embedded.id(), ignored);
         }
-        String ofLibraries = sourcePhase.node().node().state().visible().table().properties().keySet().stream()
-                .filter(names::isProtectedForLibrary)
-                .collect(Collectors.joining(", "));
+        String ofLibraries = stored.stream().filter(names::isProtectedForLibrary).collect(Collectors.joining(", "));
         if (!ofLibraries.isEmpty()) {
-            RaftConfigLog.LOG.securityOfLibrariesIgnored(sourcePhase.node().id(), ofLibraries);
+            RaftConfigLog.LOG.securityOfLibrariesIgnored(embedded.id(), ofLibraries);
         }
     }
 
@@ -99,7 +98,7 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
             throw new ConfigurationException(setting.getName() + " is set in " + setting.getConfigSourceName()
                     + ", which is read after the node has started, so it has no effect. Set it as a system property, as an "
                     + "environment variable, in .env or in application.properties."
-                    + (directory == null || node.status().role() == Role.OBSERVER ? ""
+                    + (directory == null || node.node().isFollower() ? ""
                             : " If this was the first start, empty " + directory.toAbsolutePath()
                                     + " before the next one: the node may have founded a cluster without this setting."),
                     Set.of(setting.getName()));

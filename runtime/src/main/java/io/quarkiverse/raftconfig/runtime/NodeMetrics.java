@@ -41,7 +41,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
 
     void register() {
         status("leader.known", "1 if this node knows a leader or, on a follower, if a member confirms its values; else 0",
-                status -> flag(status.leader() != null || (status.role() == Role.OBSERVER && status.caughtUp())));
+                status -> flag(status.leader() != null || (status.isFollower() && status.caughtUp())));
         status("leading", "1 on the leader, else 0", status -> flag(status.role() == Role.LEADER));
         followNode();
         status("term", "The term of the algorithm, which rises with each election", NodeStatus::term);

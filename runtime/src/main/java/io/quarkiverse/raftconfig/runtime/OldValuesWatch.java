@@ -79,7 +79,7 @@ final class OldValuesWatch {
 
     void changed(SeenState now) {
         values.changed(now);
-        if (running.node().cluster() == null) {
+        if (running.node().isFollower()) {
             reportAfter(AFTER_CHANGE, isDueSoon);
         }
     }

@@ -33,7 +33,7 @@ public class PlannedChanges {
 
     void begin(@Observes StartupEvent started) {
         EmbeddedNode node = RaftConfigHolder.runningOrNull();
-        if (node == null || node.node().cluster() == null) {
+        if (node == null || node.node().isFollower()) {
             return;
         }
         ExecutorService workers = Arc.container().getExecutorService();

@@ -130,19 +130,19 @@ public class RaftConfigProducers {
     @Produces
     @Singleton
     ConfigClient client(Node node, LocalChecks checks, CallingThread thread) {
-        EmbeddedNode running = RaftConfigHolder.running();
-        Settings settings = running.settings();
-        WriteValidator validator = new WriteValidator(settings.writeLimits(), checks, running.encryption());
+        EmbeddedNode embedded = RaftConfigHolder.running();
+        Settings settings = embedded.settings();
+        WriteValidator validator = new WriteValidator(settings.writeLimits(), checks, embedded.encryption());
         ConfigClient client = new ConfigClient(node, validator, thread, settings.mapping().limits().watches(),
                 application().parts());
-        running.usedBy(client);
+        embedded.usedBy(client);
         return client;
     }
 
     /** From the start on, the writes of followers must leave this application able to start. */
     void checkWritesOfFollowers(@Observes StartupEvent started, Instance<ConfigClient> client) {
-        EmbeddedNode running = RaftConfigHolder.runningOrNull();
-        FollowersPort port = running == null ? null : running.followersPort();
+        EmbeddedNode embedded = RaftConfigHolder.runningOrNull();
+        FollowersPort port = embedded == null ? null : embedded.followersPort();
         if (port != null) {
             port.writer().set(client.get().writer());
         }

@@ -31,14 +31,14 @@ final class TypedSecrets implements NodeListener {
         this.names = names;
     }
 
-    static void watch(EmbeddedNode running, Schema schema) {
+    static void watch(EmbeddedNode embedded, Schema schema) {
         List<String> names = schema.declarations().stream().filter(it -> it.has(Trait.SECRET)).map(Declaration::name).distinct()
-                .filter(it -> !running.nameRules().isSecretByName(it)).toList();
+                .filter(it -> !embedded.nameRules().isSecretByName(it)).toList();
         if (!names.isEmpty()) {
-            TypedSecrets secrets = new TypedSecrets(running.node(), names);
-            running.later(running.node().cluster() == null ? Duration.ZERO : FIRST_LOOK, () -> {
+            TypedSecrets secrets = new TypedSecrets(embedded.node(), names);
+            embedded.later(embedded.node().isFollower() ? Duration.ZERO : FIRST_LOOK, () -> {
                 secrets.look();
-                running.node().addListener(secrets);
+                embedded.node().addListener(secrets);
             });
         }
     }

@@ -13,7 +13,9 @@ public final class RejectedWrite extends RuntimeException {
         /** The request needs {@code If-Match}. */
         NO_CONDITION,
         /** What the write is about does not exist. */
-        NOT_FOUND
+        NOT_FOUND,
+        /** The request conflicts with the current state of the cluster. */
+        CONFLICT
     }
 
     RejectedWrite(Reason reason, String message) {
@@ -28,6 +30,10 @@ public final class RejectedWrite extends RuntimeException {
 
     static RejectedWrite invalid(String field, String message) {
         return new RejectedWrite(Reason.INVALID, field, message);
+    }
+
+    static RejectedWrite conflict(String message) {
+        return new RejectedWrite(Reason.CONFLICT, message);
     }
 
     public Reason reason() {

@@ -27,12 +27,13 @@ record Restores(NodeCalls calls, WriteValidator validator) {
      */
     CompletableFuture<Written> restore(Backup backup, Attempt attempt, PublishedState state) {
         if (!state.isFresh()) {
-            throw new ConflictException(text(Outcome.NotRestored.Reason.NOT_FRESH) + ": it is at revision " + state.revision());
+            throw RejectedWrite
+                    .conflict(text(Outcome.NotRestored.Reason.NOT_FRESH) + ": it is at revision " + state.revision());
         }
         NodeStatus status = calls.node().status();
         int level = levelNeededFor(backup.state());
         if (!status.reads(level)) {
-            throw new ConflictException("the backup comes from a cluster at feature level " + level
+            throw RejectedWrite.conflict("the backup comes from a cluster at feature level " + level
                     + ". This cluster is at a lower level, so its members may run a version that can't read the backup. "
                     + "Update all members and raise the level (PUT /feature-level with {\"level\": " + level
                     + "}), then restore again");
@@ -74,7 +75,7 @@ record Restores(NodeCalls calls, WriteValidator validator) {
                 validator.encryption().broughtBack("the restored backup", calls.node().state());
                 return CompletableFuture.completedFuture(Written.of(outcome));
             } else if (outcome instanceof Outcome.NotRestored not) {
-                throw new ConflictException(text(not.reason()));
+                throw RejectedWrite.conflict(text(not.reason()));
             } else if (last) {
                 throw new IllegalStateException("the last part of a restore was answered with " + outcome);
             }

@@ -112,7 +112,7 @@ final class RuleChecks {
 
     private static RuntimeException tooLate(Write write, String field, String message) {
         if (write.target() instanceof Target.OpenProposal proposal) {
-            return new ConflictException("It is too late for proposal " + proposal.revision() + ": " + field + " " + message
+            return RejectedWrite.conflict("It is too late for proposal " + proposal.revision() + ": " + field + " " + message
                     + ". Propose the change again");
         }
         return write.origin() == Write.Origin.HTTP ? RejectedWrite.invalid(field, message) : Rejections.refused(field, message);

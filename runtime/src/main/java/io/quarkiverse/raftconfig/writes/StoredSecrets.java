@@ -47,7 +47,7 @@ public record StoredSecrets(NodeCalls calls, Encryption encryption) {
     }
 
     /**
-     * Fails with a {@link ConflictException} if {@code secrets.key} is not set, or can't be used yet.
+     * Fails with a {@link RejectedWrite} if {@code secrets.key} is not set, or can't be used yet.
      *
      * @param by the caller; empty if unknown
      */
@@ -60,7 +60,7 @@ public record StoredSecrets(NodeCalls calls, Encryption encryption) {
             ValueKey key = key(state);
             return calls.raisingFeatureLevel(FeatureLevel.ENCRYPTED_VALUES, deadline).thenApplyAsync(obstacle -> {
                 if (!obstacle.isEmpty()) {
-                    throw new ConflictException(obstacle);
+                    throw RejectedWrite.conflict(obstacle);
                 }
                 return changes(state, key);
             }, others).thenCompose(changes -> write(by, state, key, changes, deadline).thenCompose(
@@ -71,13 +71,13 @@ public record StoredSecrets(NodeCalls calls, Encryption encryption) {
 
     private ValueKey key(PublishedState state) {
         if (!encryption.isOn()) {
-            throw new ConflictException(
+            throw RejectedWrite.conflict(
                     "quarkus.raft-config.secrets.key is not set on this node. Set it on all nodes, and restart them one by one");
         }
         Choice choice = encryption.choose(state);
         ValueKey key = choice.key();
         if (key == null || choice.obstacle() != null) {
-            throw new ConflictException(String.valueOf(choice.obstacle()));
+            throw RejectedWrite.conflict(String.valueOf(choice.obstacle()));
         }
         return key;
     }
@@ -105,7 +105,7 @@ public record StoredSecrets(NodeCalls calls, Encryption encryption) {
     private String clear(Property property) {
         Property clear = encryption.clear(property);
         if (clear == null) {
-            throw new ConflictException(
+            throw RejectedWrite.conflict(
                     InternalNames.propertyOf(property.name()) + " " + encryption.whyUnreadable(property.value()));
         }
         return clear.value();

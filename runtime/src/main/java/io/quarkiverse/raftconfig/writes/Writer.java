@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
@@ -16,7 +15,6 @@ import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.cluster.ask.Checked;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.node.Node;
@@ -81,8 +79,7 @@ public final class Writer {
      * Makes all changes of {@code write} or none, for each subscriber.
      *
      * @param answers returns where the result is delivered
-     * @return fails with a {@link RaftConfigException}, a {@link RejectedWrite}, a {@link ConflictException}, or with that of
-     *         {@link Write#rights}
+     * @return fails with a {@link RaftConfigException}, a {@link RejectedWrite}, or with that of {@link Write#rights}
      */
     public Uni<Written> write(Write write, Supplier<Executor> answers) {
         return Uni.createFrom().deferred(() -> {
@@ -170,7 +167,7 @@ public final class Writer {
      */
     private boolean isBranchUnclear(Write write, Basis local) {
         Transaction transaction = write.transaction();
-        return !transaction.compares().isEmpty() && Policy.requires(Rule.OTHER_APPLICATIONS, write) && node.cluster() != null
+        return !transaction.compares().isEmpty() && Policy.requires(Rule.OTHER_APPLICATIONS, write) && !node.isFollower()
                 && node.mayMeetOtherBuilds()
                 && (Undo.goesBack(write, local) || !transaction.otherwise().isEmpty()
                         || Inquiries.comparesFail(transaction, local));
@@ -192,23 +189,23 @@ public final class Writer {
                     apply(attempt, basis, Rule.Stage.AFTER_VERDICTS);
                 }).thenAcceptBoth(startProblems(write, basis, attempt.deadline), (accepted, start) -> {
                     attempt.startProblems = start.violations();
-                    attempt.judged(attempt.verdicts.withGapsOf(start.verdicts()));
+                    attempt.judged(attempt.verdicts.withGapsOf(start));
                 });
     }
 
     /** A return to an earlier state is allowed even if it prevents a start. Then the HTTP response has a warning. */
-    private CompletableFuture<Checked> startProblems(Write write, Basis basis, Deadline deadline) {
+    private CompletableFuture<Verdicts> startProblems(Write write, Basis basis, Deadline deadline) {
         boolean mayBeRollback = write.kind() == Write.Kind.ROLLBACK || write.kind() == Write.Kind.APPROVAL;
         if (write.origin() != Write.Origin.HTTP || (!mayBeRollback && !Undo.restoresState(write, basis))) {
-            return CompletableFuture.completedFuture(Checked.BY_NOBODY);
+            return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
         }
         CompletableFuture<Verdicts> ofOthers = calls.askingOthers(
                 () -> Inquiries.ofStart(write, basis, secrets.namesIn(write, basis)), false, true,
                 deadline);
         List<Violation> own = new StartAfterWrite(validator.values()).problems(write, basis);
         return ofOthers.handle((verdicts, failure) -> failure != null && failure.getCause() instanceof Refused refused
-                ? new Checked(Stream.concat(own.stream(), refused.violations().stream()).toList(), Verdicts.NOT_ASKED)
-                : new Checked(own, failure == null ? verdicts : Verdicts.NOT_ASKED));
+                ? Verdicts.NOT_ASKED.alsoRejected(refused.violations())
+                : failure == null ? verdicts : Verdicts.NOT_ASKED).thenApply(verdicts -> verdicts.alsoRejected(own));
     }
 
     private CompletableFuture<Verdicts> ask(Write write, Basis basis, Deadline deadline) {
@@ -268,7 +265,7 @@ public final class Writer {
     /** The outcome that the changes would have now. On a follower, a member checks them too. */
     private CompletableFuture<Outcome> preview(Attempt attempt, Basis basis) {
         StampedCommand command = encoding.ofChanges(attempt.write, basis);
-        CompletableFuture<Basis> accepted = node.cluster() != null ? CompletableFuture.completedFuture(basis)
+        CompletableFuture<Basis> accepted = !node.isFollower() ? CompletableFuture.completedFuture(basis)
                 : calls.readingForDryRun(secrets.withPlaceholders(command), attempt.deadline, attempt::judged)
                         .thenApplyAsync(later -> basis, attempt.others);
         return accepted.thenApply(checked -> {
@@ -291,7 +288,7 @@ public final class Writer {
         }
         return calls.raisingFeatureLevel(FeatureLevel.PROPOSALS, attempt.deadline).thenComposeAsync(obstacle -> {
             if (!obstacle.isEmpty()) {
-                throw new ConflictException("The change needs the approval of a second person, but " + obstacle
+                throw RejectedWrite.conflict("The change needs the approval of a second person, but " + obstacle
                         + ". An administrator can write it at once with approval=none and a comment");
             }
             return send(attempt, Encoding.ofProposal(write), basis, attempt.deadline);

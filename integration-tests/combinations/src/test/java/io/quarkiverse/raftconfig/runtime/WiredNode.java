@@ -51,7 +51,6 @@ import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
-import io.quarkiverse.raftconfig.runtime.answer.InquiryAnswers;
 import io.quarkiverse.raftconfig.runtime.answer.InquiryChecks;
 import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
 import io.quarkiverse.raftconfig.runtime.answer.LocalChecks;
@@ -152,15 +151,11 @@ public final class WiredNode {
                 WatchTimes.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null), new DiskSpace(null),
                 new ExtensionVersion("test"));
-        InquiryAnswers answers = new InquiryAnswers(node, encryption, parts,
-                inquiry -> new InquiryChecks(inquiry, checks, usages, profiles, true), loop::execute,
-                (delay, task) -> loop.schedule(delay.toMillis(), task));
-        node.runs(new InTrials(
-                new LocalApplication(build, uses, answers,
-                        () -> CompletableFuture.completedFuture(Instances.of(1, node.state().revision())), shown::tries, parts,
-                        null),
-                schema,
-                values, config));
+        LocalApplication local = new LocalApplication(build, node, encryption, parts,
+                inquiry -> new InquiryChecks(inquiry, checks, usages, profiles, true),
+                () -> Instances.of(1, node.state().revision()), new LocalApplication.Trials(uses, shown::tries, null),
+                loop::execute, (delay, task) -> loop.schedule(delay.toMillis(), task));
+        node.runs(new InTrials(local, schema, values, config));
         makePlannedChanges();
     }
 

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 /** The application on this node. */
 public interface Application {
     /** The answer of a node that could not check the values. */
-    Reply NOT_CHECKED = new Reply.Failed(Reply.QuestionFailure.NO_LEADER, "the application can't check values now");
+    Reply NOT_CHECKED = new Reply.Failed(Reply.QuestionFailure.UNAVAILABLE, "the application can't check values now");
 
     Build build();
 

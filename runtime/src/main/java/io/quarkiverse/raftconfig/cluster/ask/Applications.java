@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.FrameCodec;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
@@ -100,25 +101,36 @@ public final class Applications {
 
     /** For another member: asks only this application, and those that follow this member. */
     public CompletionStage<Reply> answer(Question.Check question, long timeoutMillis) {
-        Application current = own;
-        return current != null && current.build().equals(question.build()) ? current.answer(question, timeoutMillis)
-                : followers.get().ask(question, timeoutMillis);
+        return answer(own, followers.get(), question, timeoutMillis);
     }
 
     /**
-     * As {@code Node.check}.
+     * What each node does with a question, whether it is a member or a follower. Its own application answers if it has the
+     * build. Otherwise the question goes down to a follower.
      *
+     * @param own null while it starts
+     */
+    public static CompletionStage<Reply> answer(@Nullable Application own, Followers below, Question.Check question,
+            long timeoutMillis) {
+        return own != null && own.build().equals(question.build()) ? own.answer(question, timeoutMillis)
+                : below.ask(question, timeoutMillis);
+    }
+
+    /**
+     * Asks one running instance of each build that may read a name of the write. Never fails.
+     *
+     * @param inquiry only called if there may be such a build
      * @param isForFollower whether a follower writes: then the application on this node is asked too, and violations show only
      *        which application rejects the value
      */
-    public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isForFollower, boolean isDryRun,
+    public CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isForFollower, boolean isDryRun,
             long timeoutMillis) {
         Build here = ownBuild();
         // In the store of one application, a profile that nobody has belongs to another environment.
         boolean reportsAbsent = !here.equals(Build.UNKNOWN)
                 && (followers.get() != Followers.NONE || here.profiles().contains(here.application()));
         if (!isForFollower && !reportsAbsent && announced().allMatch(build -> own != null && build.equals(here))) {
-            return CompletableFuture.completedFuture(Checked.BY_NOBODY);
+            return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
         }
         Inquiry asked = inquiry.get();
         // A store has hundreds of builds, and most writes concern those of one application.
@@ -132,11 +144,10 @@ public final class Applications {
         SortedMap<Build, CompletableFuture<Reply>> replies = ask(round,
                 Math.min(loop.limits().checkMillis(), Math.max(1, timeoutMillis / 2)));
         return CompletableFuture.allOf(replies.values().toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
-            Checked checked = round.result(
+            Verdicts verdicts = round.result(
                     build -> replies.containsKey(build) ? replies.get(build).join() : Application.NOT_CHECKED,
                     rejecting -> isDryRun || rejections.tryReject(loop.nowMillis(), rejecting));
-            return reportsAbsent ? new Checked(checked.violations(), checked.verdicts().alsoUnchecked(round.absent()))
-                    : checked;
+            return reportsAbsent ? verdicts.alsoUnchecked(round.absent()) : verdicts;
         });
     }
 

@@ -115,7 +115,7 @@ final class CheckRound {
      * @param replies of each build in {@link #parts}
      * @param mayReject whether one of these applications may reject a write of names that it does not own
      */
-    Checked result(Function<Build, Reply> replies, Predicate<Collection<String>> mayReject) {
+    Verdicts result(Function<Build, Reply> replies, Predicate<Collection<String>> mayReject) {
         Set<Violation> violations = new LinkedHashSet<>();
         SortedSet<String> rejecting = new TreeSet<>();
         SortedSet<String> unchecked = new TreeSet<>();
@@ -143,7 +143,7 @@ final class CheckRound {
             violations.clear();
             unchecked.addAll(rejecting);
         }
-        return new Checked(List.copyOf(violations), new Verdicts(List.copyOf(unchecked), List.copyOf(partlyChecked), verdicts));
+        return new Verdicts(List.copyOf(violations), List.copyOf(unchecked), List.copyOf(partlyChecked), verdicts);
     }
 
     private Violation violation(Build build, Reply.Problem problem) {

@@ -36,7 +36,7 @@ public final class FrameCodec {
     private static final List<Vote> VOTES = List.of(Vote.OBJECTED, Vote.LOST, Vote.OPEN, Vote.FINE);
     private static final List<Use> USES = List.of(Use.UNDECLARED, Use.IDLE, Use.AT_WORK);
     /** Their codes are their places, from 1 on. */
-    private static final List<Reply.QuestionFailure> KINDS = List.of(Reply.QuestionFailure.NO_LEADER,
+    private static final List<Reply.QuestionFailure> KINDS = List.of(Reply.QuestionFailure.UNAVAILABLE,
             Reply.QuestionFailure.OUTCOME_UNKNOWN, Reply.QuestionFailure.STORE_FULL, Reply.QuestionFailure.TOO_MANY_REQUESTS,
             Reply.QuestionFailure.REFUSED);
 

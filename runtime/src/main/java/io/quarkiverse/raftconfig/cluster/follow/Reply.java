@@ -75,8 +75,8 @@ public sealed interface Reply {
 
     /** What is known of a failed request. */
     enum QuestionFailure {
-        /** Certainly not done: no leader was reached. */
-        NO_LEADER,
+        /** Certainly not done: nobody who could do it was reached, such as a leader or an instance of a build. */
+        UNAVAILABLE,
         /** It may have been done, or may yet be. */
         OUTCOME_UNKNOWN,
         /** Certainly not done: the store is full. */

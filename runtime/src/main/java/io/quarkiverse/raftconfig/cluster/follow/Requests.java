@@ -90,12 +90,12 @@ final class Requests {
         if (request.reply != null) {
             return new Reply.Failed(
                     request.question instanceof Question.Write ? Reply.QuestionFailure.OUTCOME_UNKNOWN
-                            : Reply.QuestionFailure.NO_LEADER,
+                            : Reply.QuestionFailure.UNAVAILABLE,
                     "this node did not receive the state with the result in time");
         }
         return request.sent && request.question instanceof Question.Write
                 ? new Reply.Failed(Reply.QuestionFailure.OUTCOME_UNKNOWN, "no member has answered in time")
-                : new Reply.Failed(Reply.QuestionFailure.NO_LEADER, "no member was reached in time");
+                : new Reply.Failed(Reply.QuestionFailure.UNAVAILABLE, "no member was reached in time");
     }
 
     long deadlineMillis() {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.ask.Applications;
-import io.quarkiverse.raftconfig.cluster.ask.Checked;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
@@ -37,7 +37,7 @@ public interface Cluster {
     <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request);
 
     /** As {@link Node#check}, for a follower: asks the application on this node too, and shows less of the reasons. */
-    CompletionStage<Checked> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
+    CompletionStage<Verdicts> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
 
     /** The applications on all members and followers. */
     Applications applications();

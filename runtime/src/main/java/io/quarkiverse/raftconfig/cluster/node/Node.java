@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.Checked;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
@@ -76,7 +75,7 @@ public interface Node {
      * @param inquiry only called if there may be such an application
      * @return completes within {@code timeoutMillis}; never fails
      */
-    CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
+    CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
 
     /** On a follower, reports to the members whether the application needs a restart, and which beans have failed. */
     default void reportCondition(Instances condition) {
@@ -94,6 +93,11 @@ public interface Node {
 
     /** Completes when this node has applied {@code revision}; fails as {@link #readLinearizable}. */
     CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis);
+
+    /** Whether this node follows the cluster, and is not a member. That never changes while it runs. */
+    default boolean isFollower() {
+        return cluster() == null;
+    }
 
     /** What only a member can do; null on a follower. */
     @Nullable
@@ -134,7 +138,7 @@ public interface Node {
     NodeStatus status();
 
     /**
-     * For how long no member has confirmed that {@link #state} is the current one, on a node that follows; 0 on a member.
+     * For how long no member has confirmed that {@link #state} is the current one, on a follower; 0 on a member.
      * Without a state, the time since the start.
      */
     long ageMillis();

@@ -18,10 +18,10 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Applications;
-import io.quarkiverse.raftconfig.cluster.ask.Checked;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.OtherMembers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.FrameCodec;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
@@ -331,12 +331,12 @@ public final class RaftNode implements Node, Cluster {
     }
 
     @Override
-    public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+    public CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
         return applications.check(inquiry, false, isDryRun, timeoutMillis);
     }
 
     @Override
-    public CompletionStage<Checked> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+    public CompletionStage<Verdicts> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
         return applications.check(inquiry, true, isDryRun, timeoutMillis);
     }
 

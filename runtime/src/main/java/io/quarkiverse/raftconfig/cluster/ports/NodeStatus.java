@@ -61,6 +61,11 @@ public record NodeStatus(Identity identity, Role role, long term, @Nullable Node
         return membership.names(self.node()) ? Place.REPLACED : Place.REMOVED;
     }
 
+    /** Whether this node follows the cluster, and is not a member. {@link Role#FOLLOWER} is a member that does not lead. */
+    public boolean isFollower() {
+        return role == Role.OBSERVER;
+    }
+
     /** Whether the cluster has reached this feature level. */
     public boolean reads(int featureLevel) {
         return committedMembership.featureLevel() >= featureLevel;

@@ -149,7 +149,9 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
                         .about(new Target.PlanOfProperty(name))))
                 .map(written -> true)
                 // Nothing is planned.
-                .onFailure(RejectedWrite.class).recoverWithItem(false);
+                .onFailure(failure -> failure instanceof RejectedWrite rejected
+                        && rejected.reason() == RejectedWrite.Reason.NOT_FOUND)
+                .recoverWithItem(false);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -118,11 +119,11 @@ class ApplicationsTest implements Followers {
         }
 
         // when it is checked
-        Checked checked = check(List.of(new Change("%app-499.text", "x".repeat(1_040_000), Expectation.none())));
+        Verdicts checked = check(List.of(new Change("%app-499.text", "x".repeat(1_040_000), Expectation.none())));
 
         // then 32 MiB are sent, and the others are reported
         assertThat(asked).hasSize(16).contains(new Build("app-499", "1"));
-        assertThat(checked.verdicts().unchecked()).hasSize(384).doesNotContain("app-499");
+        assertThat(checked.unchecked()).hasSize(384).doesNotContain("app-499");
 
         // but a small write reaches all
         assertAcceptedWithout(check("limit"));
@@ -204,7 +205,7 @@ class ApplicationsTest implements Followers {
     void aBuildWithoutAVerdictHasCheckedInPart() {
         rejects("orders");
 
-        assertThat(check("limit").verdicts().partlyChecked()).containsExactly("orders");
+        assertThat(check("limit").partlyChecked()).containsExactly("orders");
     }
 
     /** The application on the member, with the profile {@code staging}. */
@@ -221,9 +222,9 @@ class ApplicationsTest implements Followers {
 
     }
 
-    private static void assertAcceptedWithout(Checked checked, String... unchecked) {
+    private static void assertAcceptedWithout(Verdicts checked, String... unchecked) {
         assertThat(checked.violations()).isEmpty();
-        assertThat(checked.verdicts().unchecked()).containsExactly(unchecked);
+        assertThat(checked.unchecked()).containsExactly(unchecked);
     }
 
     private void rejects(String application, String... names) {
@@ -236,11 +237,11 @@ class ApplicationsTest implements Followers {
         }
     }
 
-    private Checked check(String... names) {
+    private Verdicts check(String... names) {
         return check(Arrays.stream(names).map(it -> new Change(it, "5", Expectation.none())).toList());
     }
 
-    private Checked check(List<Change> changes) {
+    private Verdicts check(List<Change> changes) {
         return applications.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, changes), false, false, 5_000).toCompletableFuture()
                 .join();
     }

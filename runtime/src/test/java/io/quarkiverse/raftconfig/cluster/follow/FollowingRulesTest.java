@@ -214,7 +214,7 @@ class FollowingRulesTest {
         step(new FollowInput.Ask(new Ticket(Ticket.OWN, 2), 100, new Question.Read(null)));
         now += 100;
         assertThat(step(NOTHING).answers()).extracting(answered -> ((Reply.Failed) answered.reply()).kind())
-                .containsExactly(Reply.QuestionFailure.OUTCOME_UNKNOWN, Reply.QuestionFailure.NO_LEADER);
+                .containsExactly(Reply.QuestionFailure.OUTCOME_UNKNOWN, Reply.QuestionFailure.UNAVAILABLE);
     }
 
     private long lastDialled;

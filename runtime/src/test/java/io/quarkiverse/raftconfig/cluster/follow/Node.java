@@ -76,7 +76,7 @@ abstract class Node {
         long id = ++lastQuestion;
         long link = serving.ask(id, 1_000, new Question.Check(build, Bytes.EMPTY, null));
         if (link == Ticket.OWN) {
-            caller.accept(new Reply.Failed(Reply.QuestionFailure.NO_LEADER, "no such build"));
+            caller.accept(new Reply.Failed(Reply.QuestionFailure.UNAVAILABLE, "no such build"));
         } else {
             questions.put(new Ticket(link, id), caller);
             drain();

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.cluster.ask.Checked;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.follow.SubtreeSummary;
@@ -67,8 +67,8 @@ class FollowersOfMembersTest {
         cluster.time().passMillis(100);
 
         // then each of the others asks one instance of both
-        Checked checked = check(members.get(0));
-        assertThat(checked.verdicts().unchecked()).isEmpty();
+        Verdicts checked = check(members.get(0));
+        assertThat(checked.unchecked()).isEmpty();
         assertThat(checked.violations()).extracting(Violation::message).containsExactly(
                 "can't be used by the application orders: it is asked as a follower",
                 "can't be used by the application shop (build 2): it is asked as a member");
@@ -77,12 +77,12 @@ class FollowersOfMembersTest {
         // when that member is gone, then there is nobody to ask
         cluster.crash(members.get(2));
         cluster.time().passMillis(5_000);
-        assertThat(check(members.get(0))).isEqualTo(Checked.BY_NOBODY);
+        assertThat(check(members.get(0))).isEqualTo(Verdicts.NOT_ASKED);
 
         // when it comes back, but its application has not started yet, then this is reported
         cluster.start(members.get(2));
         cluster.time().passMillis(5_000);
-        assertThat(check(members.get(0)).verdicts().unchecked()).containsExactly("unknown");
+        assertThat(check(members.get(0)).unchecked()).containsExactly("unknown");
     }
 
     @Test
@@ -96,13 +96,13 @@ class FollowersOfMembersTest {
         cluster.with(base -> TestSettings.with(base, new MembershipSettings(true, List.of("n1:7420"), null, 3, 0, 0)));
         cluster.startJoiner(joiner);
         cluster.time().passMillis(10_000);
-        assertThat(check(members.get(0)).verdicts().unchecked()).containsExactly("unknown");
+        assertThat(check(members.get(0)).unchecked()).containsExactly("unknown");
         runs(joiner, build);
         cluster.time().passMillis(100);
 
         // then all know that there is only one build
-        assertThat(check(members.get(0))).isEqualTo(Checked.BY_NOBODY);
-        assertThat(check(joiner)).isEqualTo(Checked.BY_NOBODY);
+        assertThat(check(members.get(0))).isEqualTo(Verdicts.NOT_ASKED);
+        assertThat(check(joiner)).isEqualTo(Verdicts.NOT_ASKED);
     }
 
     @Test
@@ -131,7 +131,7 @@ class FollowersOfMembersTest {
         // when two writes wait for them
         RaftNode node = cluster.node(members.get(0));
         Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
-        List<CompletionStage<Checked>> checks = List.of(
+        List<CompletionStage<Verdicts>> checks = List.of(
                 node.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000),
                 node.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000));
         cluster.time().passMillis(100);
@@ -140,10 +140,10 @@ class FollowersOfMembersTest {
         assertThat(asked).isNotEmpty();
         assertThat(node.readsInProgress()).isZero();
         cluster.get(node.readLinearizable(500));
-        checks.forEach(check -> assertThat(cluster.get(check).verdicts().unchecked()).hasSize(1_023));
+        checks.forEach(check -> assertThat(cluster.get(check).unchecked()).hasSize(1_023));
     }
 
-    private Checked check(NodeId through) {
+    private Verdicts check(NodeId through) {
         Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
         return cluster
                 .get(cluster.node(through).check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000));

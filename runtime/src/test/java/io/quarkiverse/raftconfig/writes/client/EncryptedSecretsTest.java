@@ -32,7 +32,7 @@ import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
-import io.quarkiverse.raftconfig.writes.ConflictException;
+import io.quarkiverse.raftconfig.writes.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.StoredSecrets;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
@@ -336,9 +336,11 @@ class EncryptedSecretsTest {
     void nothingStoredIsEncryptedWithAKeyThatAMemberLacks() {
         Node node = new Node(NEW);
         others.put("b", has(OLD));
-        assertThatThrownBy(node::encryptStored).isInstanceOf(ConflictException.class).hasMessageContaining("secrets.key")
+        assertThatThrownBy(node::encryptStored).hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.CONFLICT)
+                .hasMessageContaining("secrets.key")
                 .hasMessageContaining("b");
-        assertThatThrownBy(() -> new Node("").encryptStored()).isInstanceOf(ConflictException.class)
+        assertThatThrownBy(() -> new Node("").encryptStored())
+                .hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.CONFLICT)
                 .hasMessageContaining("not set");
     }
 

@@ -19,7 +19,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.Applications;
-import io.quarkiverse.raftconfig.cluster.ask.Checked;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.ports.Identity;
@@ -137,8 +136,8 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
-    public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
-        return CompletableFuture.completedFuture(Checked.BY_NOBODY);
+    public CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+        return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
     }
 
     @Override
@@ -147,7 +146,7 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
-    public CompletionStage<Checked> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+    public CompletionStage<Verdicts> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
         return check(inquiry, isDryRun, timeoutMillis);
     }
 

@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
-import io.quarkiverse.raftconfig.writes.ConflictException;
+import io.quarkiverse.raftconfig.writes.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.Schedule;
 import io.quarkiverse.raftconfig.writes.Target;
 import io.quarkiverse.raftconfig.writes.Write;
@@ -50,7 +50,7 @@ class ProposedWritesTest {
         replica.failureOfLevel = RequestFailure.CONFLICT;
 
         // then nothing is proposed, and the error has the reason and the way out
-        assertThatThrownBy(() -> propose("x", "1")).isInstanceOf(ConflictException.class)
+        assertThatThrownBy(() -> propose("x", "1")).hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.CONFLICT)
                 .hasMessageContaining("feature level of the cluster can't be raised to 5")
                 .hasMessageContaining("approval=none");
         assertThat(store.list("")).isEmpty();

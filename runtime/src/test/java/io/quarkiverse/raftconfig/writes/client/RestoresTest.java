@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
-import io.quarkiverse.raftconfig.writes.ConflictException;
+import io.quarkiverse.raftconfig.writes.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 
@@ -55,7 +55,8 @@ class RestoresTest {
     @Test
     void aClusterThatWasWrittenToKeepsWhatItHas() {
         restore(backup("a"), false);
-        assertThatThrownBy(() -> restore(backup("b"), false)).isInstanceOf(ConflictException.class)
+        assertThatThrownBy(() -> restore(backup("b"), false))
+                .hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.CONFLICT)
                 .hasMessageContaining("revision 1");
         assertThat(replica.state().properties()).containsOnlyKeys("a");
         assertThat(replica.proposals).isEqualTo(1);
@@ -96,9 +97,9 @@ class RestoresTest {
         replica.featureLevel = FeatureLevel.FIRST;
 
         // then nothing is proposed, and the refusal names the way out
-        assertThatThrownBy(() -> restore(newer, true)).isInstanceOf(ConflictException.class)
+        assertThatThrownBy(() -> restore(newer, true)).hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.CONFLICT)
                 .hasMessageContaining("PUT /feature-level");
-        assertThatThrownBy(() -> restore(newer, false)).isInstanceOf(ConflictException.class);
+        assertThatThrownBy(() -> restore(newer, false)).hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.CONFLICT);
         assertThat(replica.proposals).isZero();
 
         // and it is restored once the level is raised
@@ -113,7 +114,8 @@ class RestoresTest {
     void norWhatTheyWouldTakeForAProperty(String stored, int level) {
         replica.featureLevel = level == 0 ? FeatureLevel.NAMED_CALLERS : level - 1;
         if (level > 0) {
-            assertThatThrownBy(() -> restore(backup("a", stored), false)).isInstanceOf(ConflictException.class)
+            assertThatThrownBy(() -> restore(backup("a", stored), false))
+                    .hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.CONFLICT)
                     .hasMessageContaining("{\"level\": " + level + "}");
             replica.featureLevel = level;
         }

@@ -24,7 +24,6 @@ import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
-import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -123,7 +122,7 @@ public final class StatusReads {
         view.putObject("disk").put("logBytes", status.logBytes()).put("logBytesMax", RaftSettings.DEFAULTS.logBytesMax())
                 .put("stateBytes", state.sizeBytes()).put("stateBytesMax", stateBytesMax).put("freeBytes", freeBytes);
         view.set("secrets", secrets());
-        if (status.role() == Role.OBSERVER) {
+        if (status.isFollower()) {
             view.put("ageMillis", node.ageMillis());
         }
         SubtreeSummary followers = node.followers().below();

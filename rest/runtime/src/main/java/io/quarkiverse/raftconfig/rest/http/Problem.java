@@ -22,7 +22,6 @@ import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.TrialFailed;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.writes.ChangedByOthers;
-import io.quarkiverse.raftconfig.writes.ConflictException;
 import io.quarkiverse.raftconfig.writes.RejectedWrite;
 
 /** An error response (RFC 9457). It never has the value of a property. */
@@ -181,7 +180,7 @@ public final class Problem extends RuntimeException {
             return compacted(compacted.revision(), compacted.oldestRevision());
         } else if (failure instanceof LimitExceeded limit) {
             return limit(limit);
-        } else if (failure instanceof ConflictException || failure instanceof TrialFailed) {
+        } else if (failure instanceof TrialFailed) {
             return conflict(text(failure));
         } else if (failure instanceof ChangedByOthers changed) {
             Problem problem = conflict(text(failure));
@@ -193,6 +192,7 @@ public final class Problem extends RuntimeException {
                 case NO_AUTHOR -> secondPerson(text(failure));
                 case NO_CONDITION -> preconditionRequired(text(failure));
                 case NOT_FOUND -> notFound(text(failure));
+                case CONFLICT -> conflict(text(failure));
             };
         } else if (failure instanceof NoLeader) {
             return new Problem(503, "no-leader", "No leader can be reached", text(failure)).retryLater();

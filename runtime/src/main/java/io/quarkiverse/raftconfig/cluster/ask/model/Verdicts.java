@@ -8,34 +8,50 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.Name;
 
 /**
- * What the other applications have said about a write that none of them rejects.
+ * What the other applications have said about a write.
  *
+ * @param violations why they reject it; each names its application. They are not sent to a follower, whose write fails instead
  * @param unchecked the applications that have no running instance, could not be asked, or did not answer in time
  * @param partlyChecked the applications that have made only some of their checks
  * @param byBuild has each build that may read one of the names; null if nobody was asked
  */
-public record Verdicts(List<String> unchecked, List<String> partlyChecked, @Nullable SortedMap<Build, Verdict> byBuild) {
+public record Verdicts(List<Violation> violations, List<String> unchecked, List<String> partlyChecked,
+        @Nullable SortedMap<Build, Verdict> byBuild) {
 
     public static final Verdicts NOT_ASKED = new Verdicts(List.of(), List.of(), null);
 
     public Verdicts {
+        violations = List.copyOf(violations);
         unchecked = List.copyOf(unchecked);
         partlyChecked = List.copyOf(partlyChecked);
     }
 
+    /** Of a write that no application rejects. */
+    public Verdicts(List<String> unchecked, List<String> partlyChecked, @Nullable SortedMap<Build, Verdict> byBuild) {
+        this(List.of(), unchecked, partlyChecked, byBuild);
+    }
+
+    /** The same, with {@code first} before its violations. */
+    public Verdicts alsoRejected(List<Violation> first) {
+        return new Verdicts(Stream.concat(first.stream(), violations.stream()).toList(), unchecked, partlyChecked, byBuild);
+    }
+
     public Verdicts alsoUnchecked(Collection<String> applications) {
-        return new Verdicts(Stream.concat(unchecked.stream(), applications.stream()).distinct().sorted().toList(),
+        return new Verdicts(violations, Stream.concat(unchecked.stream(), applications.stream()).distinct().sorted().toList(),
                 partlyChecked, byBuild);
     }
 
     /** Applications that have not completed a {@code second} check of the same write count as partly checked. */
     public Verdicts withGapsOf(Verdicts second) {
         return second.byBuild == null ? this
-                : new Verdicts(unchecked, Stream.of(partlyChecked, second.partlyChecked, second.unchecked).flatMap(List::stream)
-                        .filter(application -> !unchecked.contains(application)).distinct().sorted().toList(), byBuild);
+                : new Verdicts(violations, unchecked,
+                        Stream.of(partlyChecked, second.partlyChecked, second.unchecked).flatMap(List::stream)
+                                .filter(application -> !unchecked.contains(application)).distinct().sorted().toList(),
+                        byBuild);
     }
 
     /** Whether all applications have made all their checks. */

@@ -17,7 +17,6 @@ import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.cluster.ask.Checked;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.node.Cluster;
@@ -79,22 +78,22 @@ public final class NodeCalls {
     }
 
     /**
-     * Asks other applications whether they can use the new values of a write that has passed all other checks. What
-     * follows runs on a thread that may block.
+     * Asks other applications whether they can use the new values of a write that has passed all other checks. The next stage
+     * runs on a thread that may block.
      *
      * @param isForFollower whether a follower has sent the write to this member
      * @return fails with {@link Refused} if one of them rejects the write
      */
     public CompletableFuture<Verdicts> askingOthers(Supplier<Inquiry> inquiry, boolean isForFollower,
             boolean isDryRun, Deadline deadline) {
-        CompletableFuture<Checked> answer = (isForFollower
+        CompletableFuture<Verdicts> answer = (isForFollower
                 ? Objects.requireNonNull(node.cluster()).checkForFollower(inquiry, isDryRun, deadline.leftMillis())
                 : node.check(inquiry, isDryRun, deadline.leftMillis())).toCompletableFuture();
-        return (answer.isDone() ? answer : answer.thenApplyAsync(Function.identity(), thread.others())).thenApply(checked -> {
-            if (!checked.violations().isEmpty()) {
-                throw new Refused(checked.violations());
+        return (answer.isDone() ? answer : answer.thenApplyAsync(Function.identity(), thread.others())).thenApply(verdicts -> {
+            if (!verdicts.violations().isEmpty()) {
+                throw new Refused(verdicts.violations());
             }
-            return checked.verdicts();
+            return verdicts;
         });
     }
 

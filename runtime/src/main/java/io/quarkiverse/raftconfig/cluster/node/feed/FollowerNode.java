@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.Checked;
+import io.quarkiverse.raftconfig.cluster.ask.Applications;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
@@ -190,10 +190,7 @@ public final class FollowerNode implements Node {
             following.stay(loop.nowMillis());
             Packets.of(participant.onTry(request, server)).forEach(source::send);
         } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
-            Application current = application;
-            CompletionStage<Reply> reply = current != null && current.build().equals(check.build())
-                    ? current.answer(check, ask.timeoutMillis())
-                    : server.ask(check, ask.timeoutMillis());
+            CompletionStage<Reply> reply = Applications.answer(application, server, check, ask.timeoutMillis());
             reply.thenAcceptAsync(it -> Packets.of(new Frame.Answer(ask.id(), it)).forEach(source::send), loop::execute);
         }
     }
@@ -221,8 +218,8 @@ public final class FollowerNode implements Node {
 
     /** Members ask the other applications when they get the write. */
     @Override
-    public CompletionStage<Checked> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
-        return CompletableFuture.completedFuture(Checked.BY_NOBODY);
+    public CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
+        return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
     }
 
     private void show(FeedStatus now) {

@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -119,9 +120,20 @@ public final class MemberFeed {
 
     private void asked(FeedLink link, FollowInput.Ask ask) {
         var unused = CompletableFuture.completedFuture(ask.question()).thenCompose(it -> reply(link, it, ask.timeoutMillis()))
-                .exceptionally(Replies::of).thenAcceptAsync(reply -> {
+                .exceptionally(MemberFeed::failed).thenAcceptAsync(reply -> {
                     server.answer(ask.ticket(), reply);
                 }, loop::execute);
+    }
+
+    private static Reply failed(Throwable failure) {
+        PeerResponse.Failed failed = PeerResponse.Failed.of(failure);
+        return new Reply.Failed(switch (failed.kind()) {
+            case NO_LEADER -> Reply.QuestionFailure.UNAVAILABLE;
+            case OUTCOME_UNKNOWN -> Reply.QuestionFailure.OUTCOME_UNKNOWN;
+            case STORE_FULL -> Reply.QuestionFailure.STORE_FULL;
+            case TOO_MANY_REQUESTS -> Reply.QuestionFailure.TOO_MANY_REQUESTS;
+            case MEMBERSHIP_MISMATCH, CHANGE_IN_PROGRESS, CONFLICT -> Reply.QuestionFailure.REFUSED;
+        }, failed.reason());
     }
 
     private CompletionStage<Reply> reply(FeedLink link, Question question, long timeoutMillis) {

@@ -66,7 +66,13 @@ final class Questions {
 
     private static <R extends Reply> R resultOf(Reply reply, Class<R> type) {
         if (reply instanceof Reply.Failed failed) {
-            throw Replies.exception(failed);
+            throw new RequestFailedException(switch (failed.kind()) {
+                case UNAVAILABLE -> RequestFailure.NO_LEADER;
+                case OUTCOME_UNKNOWN -> RequestFailure.OUTCOME_UNKNOWN;
+                case STORE_FULL -> RequestFailure.STORE_FULL;
+                case TOO_MANY_REQUESTS -> RequestFailure.TOO_MANY_REQUESTS;
+                case REFUSED -> RequestFailure.CONFLICT;
+            }, failed.reason());
         }
         if (!type.isInstance(reply)) {
             throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, "a member has answered another question");
