@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.Tally;
@@ -19,7 +20,7 @@ class LowerNodeTest {
     @EnumSource(names = { "ONE", "SOME", "ALL" })
     void theLossOfANodeThatIsLeftOutDoesNotCount(Step step) {
         // given a node whose application is left out
-        LowerNode node = new LowerNode(0);
+        LowerNode node = new LowerNode(0, TimeLimits.PRODUCTION);
         node.answered(0, new Frame.Tried(TRIAL, Step.CALL, Tally.NOBODY));
 
         // when it disappears before it has answered a step
