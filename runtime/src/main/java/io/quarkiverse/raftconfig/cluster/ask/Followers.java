@@ -9,20 +9,23 @@ import java.util.function.Consumer;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.follow.FollowerCensus;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.follow.SubtreeSummary;
 import io.quarkiverse.raftconfig.cluster.trial.Participant;
 
-/** Nodes that follow. Its methods can be called from any thread. */
+/**
+ * The nodes that follow this one, directly or through others. {@link #below}, {@link #builds}, {@link #outdated} and
+ * {@link #census} show its {@link FollowerCensus}. All methods can be called from any thread.
+ */
 public interface Followers extends Participant.Below {
     Followers NONE = new Followers() {
     };
 
     /** How many follow this node, directly or through others, and the lowest revision among them. */
-    default SubtreeSummary below() {
-        return SubtreeSummary.NONE;
+    default Frame.Report below() {
+        return Frame.Report.NONE;
     }
 
     /** Those of them that use older values until they restart. Followers with an earlier version don't report that. */

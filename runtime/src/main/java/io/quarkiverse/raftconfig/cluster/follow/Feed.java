@@ -6,9 +6,6 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StepWriter;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -22,6 +19,7 @@ final class Feed {
     /** A part of a step, so that a sign of life never waits long. */
     static final int PART_BYTES_MAX = 64 * 1024;
 
+    final long link;
     final Frame.Follow follower;
     private final Deque<Frame> queued = new ArrayDeque<>();
     /** The cluster in the last sign of life; null before the first. */
@@ -33,16 +31,11 @@ final class Feed {
     private long confirmedAtMillis;
     private long aliveAtMillis;
 
-    /** What the follower has reported of itself and those below it. */
-    @Nullable
-    SubtreeSummary reported;
-    List<Build> announced = List.of(Build.UNKNOWN);
-    Outdated outdated = Outdated.NONE;
-    Frame.Census counted = Frame.Census.EMPTY;
     long receivedAtMillis;
     private @Nullable Long referredAtMillis;
 
-    Feed(long now, Frame.Follow follower) {
+    Feed(long now, long link, Frame.Follow follower) {
+        this.link = link;
         this.receivedAtMillis = now;
         this.follower = follower;
     }
@@ -117,7 +110,8 @@ final class Feed {
         return referredAtMillis != null;
     }
 
-    private boolean isRefused() {
+    /** Whether it was referred before it was accepted. Then it is never served. */
+    boolean isRefused() {
         return isReferred() && cluster == null;
     }
 
@@ -125,22 +119,5 @@ final class Feed {
     boolean isOver(long now) {
         return now - receivedAtMillis > Timing.AGE_MILLIS_MAX
                 || (referredAtMillis != null && now - referredAtMillis > Timing.LEAVE_MILLIS_MAX);
-    }
-
-    /** Of the applications on the follower and below it. */
-    List<Build> builds() {
-        return isRefused() ? List.of() : announced;
-    }
-
-    /** A follower of an earlier version reports only how many there are. */
-    Frame.Census census() {
-        SubtreeSummary all = below();
-        return all.followers() == 0 || !counted.builds().isEmpty() ? counted
-                : Frame.Census.of(Build.UNKNOWN, Instances.of(all.followers(), all.lowestRevision()));
-    }
-
-    /** Until the follower has reported, it counts as one without a state. */
-    SubtreeSummary below() {
-        return isRefused() ? SubtreeSummary.NONE : reported == null ? new SubtreeSummary(1, 0) : reported;
     }
 }

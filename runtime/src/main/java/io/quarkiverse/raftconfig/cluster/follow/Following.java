@@ -67,7 +67,7 @@ public final class Following {
     /** From when a node without a state accepts one that nobody confirms. The wait begins when it first meets such a source. */
     private long acceptsAgedAtMillis = Long.MAX_VALUE;
 
-    private SubtreeSummary reported = SubtreeSummary.NONE;
+    private Frame.Report reported = Frame.Report.NONE;
     private long reportedAtMillis;
     private Build own = Build.UNKNOWN;
     /** What the source knows of the builds on this node and below it. */
@@ -370,7 +370,7 @@ public final class Following {
     /** The followers of this node stay: most often it has another source before they notice. */
     private void lost(long now) {
         source = null;
-        reported = SubtreeSummary.NONE;
+        reported = Frame.Report.NONE;
         referredTo.addAll(spare);
         spare = List.of();
         dialAtMillis = Math.min(dialAtMillis, now + random.nextLong(Timing.REDIAL_MILLIS));
@@ -398,13 +398,13 @@ public final class Following {
     private void report(long now, Source upstream) {
         FeedStatus status = feedStatus();
         long revision = status != null && status.cluster().equals(upstream.cluster) ? status.state().revision() : 0;
-        SubtreeSummary below = serving.below().and(new SubtreeSummary(1, revision));
+        Frame.Report below = serving.census().total().and(new Frame.Report(1, revision));
         long pauseMillis = below.equals(reported) ? Timing.ALIVE_MILLIS : Timing.REPORT_MILLIS_MIN;
         if (now - reportedAtMillis >= pauseMillis) {
             reported = below;
             reportedAtMillis = now;
-            sendUp(upstream, List.of(new Frame.Report(below)));
-            Outdated outdated = serving.outdated().and(ownCondition.outdated());
+            sendUp(upstream, List.of(below));
+            Outdated outdated = serving.census().outdated().and(ownCondition.outdated());
             if (!outdated.equals(reportedOutdated)) {
                 reportedOutdated = outdated;
                 sendUp(upstream, List.of(new Frame.Pending(outdated)));
@@ -418,7 +418,7 @@ public final class Following {
         if (isDue) {
             countedAtMillis = now;
             Frame.Census census = Frame.Census
-                    .sum(Stream.of(Frame.Census.of(own, ownCondition.single(revision)), serving.census()));
+                    .sum(Stream.of(Frame.Census.of(own, ownCondition.single(revision)), serving.census().instances()));
             if (!census.equals(counted)) {
                 counted = census;
                 sendUp(to, List.of(census));
@@ -430,7 +430,7 @@ public final class Following {
         if (!announced.isEmpty() && now - announcedAtMillis < Timing.REPORT_MILLIS_MIN) {
             return;
         }
-        SortedSet<Build> builds = Build.announced(serving.builds(), own);
+        SortedSet<Build> builds = Build.announced(serving.census().builds(), own);
         if (!builds.equals(announced)) {
             announced = builds;
             announcedAtMillis = now;

@@ -35,8 +35,18 @@ public sealed interface Frame {
     record Resume(ClusterId cluster, @Nullable ResumePoint known) implements Frame {
     }
 
-    /** From a follower, about once a second and after changes: who has which revision. Includes the follower itself. */
-    record Report(SubtreeSummary below) implements Frame {
+    /**
+     * From a follower, about once a second and after changes: how many followers there are in its part of the tree. Includes
+     * the follower itself.
+     *
+     * @param lowestRevision among them; 0 if one has no state of the cluster yet, and {@link Long#MAX_VALUE} if there is none
+     */
+    record Report(long followers, long lowestRevision) implements Frame {
+        public static final Report NONE = new Report(0, Long.MAX_VALUE);
+
+        Report and(Report other) {
+            return new Report(followers + other.followers, Math.min(lowestRevision, other.lowestRevision));
+        }
     }
 
     /**

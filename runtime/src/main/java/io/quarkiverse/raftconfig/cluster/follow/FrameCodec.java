@@ -82,8 +82,8 @@ public final class FrameCodec {
                     (to, known) -> to.i64(known.revision()).i64(known.hash()).i64(known.newestKey())),
                     in -> new Frame.Resume(FieldCodec.readClusterId(in),
                             in.optional(from -> new ResumePoint(from.natural(), from.i64(), from.natural()))))
-            .add(3, Frame.Report.class, (out, it) -> out.i64(it.below().followers()).i64(it.below().lowestRevision()),
-                    in -> new Frame.Report(new SubtreeSummary(in.natural(), in.natural())))
+            .add(3, Frame.Report.class, (out, it) -> out.i64(it.followers()).i64(it.lowestRevision()),
+                    in -> new Frame.Report(in.natural(), in.natural()))
             .add(4, Frame.Ask.class,
                     (out, it) -> out.i64(it.id()).i64(it.timeoutMillis()).field(it.question(), QUESTIONS::write),
                     (in, version) -> new Frame.Ask(in.i64(), timeout(in), QUESTIONS.read(in, version)))

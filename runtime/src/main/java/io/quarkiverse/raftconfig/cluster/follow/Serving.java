@@ -1,19 +1,14 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
-
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 
 /**
  * The followers that a node serves, by their connections. Not thread-safe.
@@ -28,13 +23,10 @@ public final class Serving {
     private static final int REFERRED_MAX = 32;
 
     private final SortedMap<Long, Feed> feeds = new TreeMap<>();
+    private final FollowerCensus census = new FollowerCensus();
     private @Nullable FeedStatus status;
     private int followersMax;
     private List<String> others = List.of();
-    /** Null if it must be computed again. */
-    private @Nullable SortedSet<Build> builds;
-    /** Null if it must be computed again. */
-    private @Nullable Outdated outdated;
 
     public Serving(int followersMax) {
         this.followersMax = followersMax;
@@ -59,12 +51,11 @@ public final class Serving {
      * @param newOthers the addresses of other members that serve
      */
     public void limit(long now, int newFollowersMax, List<String> newOthers) {
-        builds = null;
         followersMax = newFollowersMax;
         others = List.copyOf(newOthers);
         List<Feed> served = served();
         for (Feed feed : served.subList(Math.min(served.size(), followersMax), served.size())) {
-            feed.refer(now, referral());
+            refer(now, feed, referral());
         }
     }
 
@@ -83,21 +74,10 @@ public final class Serving {
             feed.receivedAtMillis = now;
             if (frame instanceof Frame.Resume resume) {
                 feed.resume(resume);
-            } else if (frame instanceof Frame.Report report) {
-                feed.reported = report.below();
-            } else if (frame instanceof Frame.Builds report) {
-                // Only a follower that may serve has others below it.
-                builds = null;
-                feed.announced = List.copyOf(Build.limited(report.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1)));
-            } else if (frame instanceof Frame.Pending pending) {
-                outdated = null;
-                feed.outdated = mayServe ? pending.outdated() : Outdated.of(pending.outdated().byName().keySet());
-            } else if (frame instanceof Frame.Census census) {
-                feed.counted = mayServe ? census
-                        : Frame.Census.sum(census.builds().entrySet().stream().limit(1)
-                                .map(it -> Frame.Census.of(it.getKey(), it.getValue().single(it.getValue().lowestRevision()))));
             } else if (frame instanceof Frame.Ask ask) {
                 return new FollowInput.Ask(new Ticket(link, ask.id()), ask.timeoutMillis(), ask.question());
+            } else {
+                census.received(link, frame, mayServe);
             }
         }
         return null;
@@ -105,19 +85,26 @@ public final class Serving {
 
     private void accept(long now, long link, Frame.Follow follow) {
         List<Feed> served = served();
-        builds = null;
-        Feed feed = new Feed(now, follow);
+        Feed feed = new Feed(now, link, follow);
         feeds.put(link, feed);
+        census.add(link);
         if (status == null) {
-            feed.refer(now, others);
+            refer(now, feed, others);
         } else if (served.size() >= followersMax) {
             Feed leaf = follow.address() == null ? null
                     : served.stream().filter(it -> it.follower.address() == null).findFirst().orElse(null);
             if (leaf == null) {
-                feed.refer(now, referral());
+                refer(now, feed, referral());
             } else {
-                leaf.refer(now, List.of(Objects.requireNonNull(follow.address())));
+                refer(now, leaf, List.of(Objects.requireNonNull(follow.address())));
             }
+        }
+    }
+
+    private void refer(long now, Feed feed, List<String> addresses) {
+        feed.refer(now, addresses);
+        if (feed.isRefused()) {
+            census.remove(feed.link);
         }
     }
 
@@ -128,7 +115,7 @@ public final class Serving {
     /** Where there is most room. */
     private List<String> referral() {
         List<String> serving = served().stream().filter(feed -> feed.follower.address() != null)
-                .sorted(Comparator.comparingLong(feed -> feed.below().followers()))
+                .sorted(Comparator.comparingLong(feed -> census.total(feed.link).followers()))
                 .map(feed -> Objects.requireNonNull(feed.follower.address())).limit(REFERRED_MAX).toList();
         return serving.isEmpty() || followersMax == 0 ? others : serving;
     }
@@ -153,9 +140,8 @@ public final class Serving {
     }
 
     public void closed(long link) {
-        builds = null;
-        outdated = null;
         feeds.remove(link);
+        census.remove(link);
     }
 
     /** The connections that the host has to close. */
@@ -163,35 +149,9 @@ public final class Serving {
         return feeds.entrySet().stream().filter(feed -> feed.getValue().isOver(now)).map(Map.Entry::getKey).toList();
     }
 
-    /** How many followers there are below this node, at any distance. */
-    public SubtreeSummary below() {
-        return feeds.values().stream().map(Feed::below).reduce(SubtreeSummary.NONE, SubtreeSummary::and);
-    }
-
-    /** The followers below this node, at any distance, that use older values until they restart. */
-    public Outdated outdated() {
-        Outdated all = outdated;
-        if (all == null) {
-            all = feeds.values().stream().map(feed -> feed.outdated).reduce(Outdated.NONE, Outdated::and);
-            outdated = all;
-        }
-        return all;
-    }
-
     /** The instances that follow this node, at any distance. */
-    public Frame.Census census() {
-        return Frame.Census.sum(feeds.values().stream().map(Feed::census));
-    }
-
-    /** The builds of applications that follow this node, at any distance; see {@link Build#limited}. */
-    public SortedSet<Build> builds() {
-        SortedSet<Build> all = builds;
-        if (all == null) {
-            all = Collections.unmodifiableSortedSet(
-                    Build.limited(feeds.values().stream().flatMap(feed -> feed.builds().stream()).sorted()));
-            builds = all;
-        }
-        return all;
+    public FollowerCensus census() {
+        return census;
     }
 
     /**
@@ -201,30 +161,28 @@ public final class Serving {
      */
     public long ask(long id, long timeoutMillis, Question.Check question) {
         // A follower that hangs is silent: another one is asked then.
-        Map.Entry<Long, Feed> latest = feeds.entrySet().stream()
-                .filter(feed -> feed.getValue().builds().contains(question.build()))
-                .max(Comparator.comparingLong(feed -> feed.getValue().receivedAtMillis)).orElse(null);
+        Feed latest = census.linksTo(question.build()).stream().map(link -> Objects.requireNonNull(feeds.get(link)))
+                .max(Comparator.comparingLong(feed -> feed.receivedAtMillis)).orElse(null);
         if (latest == null) {
             return Ticket.OWN;
         }
-        latest.getValue().send(new Frame.Ask(id, timeoutMillis, question));
-        return latest.getKey();
+        latest.send(new Frame.Ask(id, timeoutMillis, question));
+        return latest.link;
     }
 
     /** The followers by connection, for {@link #awaited}. */
-    public SortedMap<Long, SubtreeSummary> belowByLink() {
-        SortedMap<Long, SubtreeSummary> below = new TreeMap<>();
-        feeds.forEach((link, feed) -> below.put(link, feed.below()));
+    public SortedMap<Long, Frame.Report> belowByLink() {
+        SortedMap<Long, Frame.Report> below = new TreeMap<>();
+        feeds.keySet().forEach(link -> below.put(link, census.total(link)));
         return below;
     }
 
     /** How many followers have {@code revision} now, of those connected at the time of a {@link Question.Await}. */
-    public Reply.Awaited awaited(long revision, SortedMap<Long, SubtreeSummary> then) {
+    public Reply.Awaited awaited(long revision, SortedMap<Long, Frame.Report> then) {
         return then.entrySet().stream().map(link -> {
             long count = link.getValue().followers();
-            Feed feed = feeds.get(link.getKey());
-            return new Reply.Awaited(count, feed != null && feed.below().lowestRevision() < revision ? count : 0,
-                    feed == null ? count : 0);
+            boolean isBehind = census.total(link.getKey()).lowestRevision() < revision;
+            return new Reply.Awaited(count, isBehind ? count : 0, feeds.containsKey(link.getKey()) ? 0 : count);
         }).reduce(Reply.Awaited.NOBODY, Reply.Awaited::and);
     }
 }

@@ -11,7 +11,7 @@
  * </pre>
  *
  * A node follows one source and serves a limited number of followers. States go down this tree in steps
- * ({@code state.StepWriter}). Requests ({@link Question}) and counts ({@link SubtreeSummary}) go up. Start reading at
+ * ({@code StepWriter}). Requests ({@link Question}) and reports ({@link FollowerCensus}) go up. Start reading at
  * {@link Following#step}, and at {@link Serving#next}.
  */
 @NullMarked

@@ -125,7 +125,7 @@ final class Checks {
         for (Build build : Tree.BUILDS) {
             long before = tree.counts.getOrDefault("checks", 0L);
             for (int i = 0; i < 5 && tree.counts.getOrDefault("checks", 0L) == before; i++) {
-                tree.members.stream().filter(it -> it.serving.builds().contains(build)).findFirst()
+                tree.members.stream().filter(it -> it.serving.census().builds().contains(build)).findFirst()
                         .ifPresent(it -> askApplication(it, build));
                 tree.time.passMillis(1_000);
             }
@@ -157,12 +157,13 @@ final class Checks {
         }).count();
     }
 
-    private SubtreeSummary all() {
-        return new SubtreeSummary(tree.followers.size(), tree.truth.living().newest().revision());
+    private Frame.Report all() {
+        return new Frame.Report(tree.followers.size(), tree.truth.living().newest().revision());
     }
 
-    private SubtreeSummary counted() {
-        return tree.members.stream().map(member -> member.serving.below()).reduce(SubtreeSummary.NONE, SubtreeSummary::and);
+    private Frame.Report counted() {
+        return tree.members.stream().map(member -> member.serving.census().total()).reduce(Frame.Report.NONE,
+                Frame.Report::and);
     }
 
     private void require(boolean holds, String what, Node where) {

@@ -50,7 +50,7 @@ class FrameCodecTest {
         golden.put(new Frame.Resume(CLUSTER, null), "00 01 02 00000011 " + CLUSTER_HEX + " 00");
         golden.put(new Frame.Resume(CLUSTER, new ResumePoint(7, -2, 3)),
                 "00 01 02 00000029 " + CLUSTER_HEX + " 01 0000000000000007 fffffffffffffffe 0000000000000003");
-        golden.put(new Frame.Report(new SubtreeSummary(4, 7)), "00 01 03 00000010 0000000000000004 0000000000000007");
+        golden.put(new Frame.Report(4, 7), "00 01 03 00000010 0000000000000004 0000000000000007");
         golden.put(new Frame.Ask(8, 9, new Question.Write(CLUSTER, BYTES)),
                 "00 01 04 00000027 0000000000000008 0000000000000009 01 " + CLUSTER_HEX + " 00000002 0a0b");
         golden.put(new Frame.Ask(8, 9, new Question.Write(CLUSTER, BYTES, true)),
@@ -209,7 +209,7 @@ class FrameCodecTest {
         assertThat(new Packets().received(HexFormat.of().parseHex("000263" + "00000001" + "07"))).isNull();
         // A report with one more field.
         byte[] later = HexFormat.of().parseHex("000203" + "00000011" + "0000000000000004" + "0000000000000007" + "ff");
-        assertThat(new Packets().received(later)).isEqualTo(new Frame.Report(new SubtreeSummary(4, 7)));
+        assertThat(new Packets().received(later)).isEqualTo(new Frame.Report(4, 7));
     }
 
     @Test

@@ -32,7 +32,7 @@ class ServingRulesTest {
         // when a third one comes, then it is referred to that one, and gets nothing else
         follow(3, null);
         assertThat(frames(3)).containsExactly(new Frame.Refer(List.of("one:1")));
-        assertThat(serving.below().followers()).isEqualTo(2);
+        assertThat(serving.census().total().followers()).isEqualTo(2);
     }
 
     @Test
@@ -85,12 +85,12 @@ class ServingRulesTest {
         follow(2, null);
         frames(1);
         frames(2);
-        report(1, new SubtreeSummary(11, 7));
-        report(2, new SubtreeSummary(21, 5));
-        assertThat(serving.below()).isEqualTo(new SubtreeSummary(32, 5));
+        report(1, new Frame.Report(11, 7));
+        report(2, new Frame.Report(21, 5));
+        assertThat(serving.census().total()).isEqualTo(new Frame.Report(32, 5));
 
         // when somebody waits for revision 7, and one is lost before it has it
-        SortedMap<Long, SubtreeSummary> asked = serving.belowByLink();
+        SortedMap<Long, Frame.Report> asked = serving.belowByLink();
         assertThat(serving.awaited(7, asked)).isEqualTo(new Reply.Awaited(32, 21, 0));
         serving.closed(2);
 
@@ -104,7 +104,7 @@ class ServingRulesTest {
         follow(1, null);
         follow(2, null);
         now += Timing.AGE_MILLIS_MAX;
-        report(2, new SubtreeSummary(1, 0));
+        report(2, new Frame.Report(1, 0));
         now += 1;
         assertThat(serving.over(now)).containsExactly(1L);
     }
@@ -119,7 +119,7 @@ class ServingRulesTest {
         serving.received(now, 1, new Frame.Builds(List.of(orders)), false);
         serving.received(now, 2, new Frame.Builds(List.of(orders)), false);
         now += Timing.ALIVE_MILLIS;
-        report(2, new SubtreeSummary(1, 0));
+        report(2, new Frame.Report(1, 0));
 
         // when the application is asked, then the other one gets the question
         assertThat(serving.ask(1, 1_000, new Question.Check(orders, Bytes.EMPTY, null))).isEqualTo(2);
@@ -133,7 +133,7 @@ class ServingRulesTest {
 
         serving.received(now, 1, new Frame.Builds(builds("a", 400)), true);
 
-        assertThat(Build.announced(serving.builds(), own)).hasSize(401).contains(own).doesNotContain(Build.UNKNOWN);
+        assertThat(Build.announced(serving.census().builds(), own)).hasSize(401).contains(own).doesNotContain(Build.UNKNOWN);
         assertThat(serving.ask(1, 1_000, new Question.Check(new Build("a399", "1"), Bytes.EMPTY, null))).isEqualTo(1);
     }
 
@@ -144,16 +144,16 @@ class ServingRulesTest {
         publish();
         follow(1, "one:1");
         serving.received(now, 1, new Frame.Builds(builds("a", 1_024)), true);
-        assertThat(serving.builds()).hasSize(1_024).doesNotContain(Build.UNKNOWN);
+        assertThat(serving.census().builds()).hasSize(1_024).doesNotContain(Build.UNKNOWN);
 
         // when there is one more: on this node, on another follower, or on the same one
-        assertThat(Build.announced(serving.builds(), own)).hasSize(1_024).contains(own, Build.UNKNOWN);
+        assertThat(Build.announced(serving.census().builds(), own)).hasSize(1_024).contains(own, Build.UNKNOWN);
         follow(2, "two:1");
         serving.received(now, 2, new Frame.Builds(builds("b", 1)), true);
-        assertThat(serving.builds()).hasSize(1_024).contains(Build.UNKNOWN);
+        assertThat(serving.census().builds()).hasSize(1_024).contains(Build.UNKNOWN);
         serving.closed(2);
         serving.received(now, 1, new Frame.Builds(builds("a", 1_025)), true);
-        assertThat(serving.builds()).hasSize(1_024).contains(Build.UNKNOWN);
+        assertThat(serving.census().builds()).hasSize(1_024).contains(Build.UNKNOWN);
     }
 
     private static List<Build> builds(String prefix, int count) {
@@ -168,8 +168,8 @@ class ServingRulesTest {
         serving.received(now, link, new Frame.Follow(link, address), true);
     }
 
-    private void report(long link, SubtreeSummary below) {
-        serving.received(now, link, new Frame.Report(below), true);
+    private void report(long link, Frame.Report below) {
+        serving.received(now, link, below, true);
     }
 
     private List<Frame> frames(long link) {

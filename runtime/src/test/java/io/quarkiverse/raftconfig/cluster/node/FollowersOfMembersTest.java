@@ -18,9 +18,9 @@ import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.follow.SubtreeSummary;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -173,8 +173,8 @@ class FollowersOfMembersTest {
         }
 
         @Override
-        public SubtreeSummary below() {
-            return SubtreeSummary.NONE;
+        public Frame.Report below() {
+            return Frame.Report.NONE;
         }
 
         @Override
@@ -211,8 +211,8 @@ class FollowersOfMembersTest {
     private static Followers followers(CompletionStage<Reply.Awaited> awaited) {
         return new Followers() {
             @Override
-            public SubtreeSummary below() {
-                return SubtreeSummary.NONE;
+            public Frame.Report below() {
+                return Frame.Report.NONE;
             }
 
             @Override

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.follow.SubtreeSummary;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.Degradation;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
@@ -125,7 +125,7 @@ public final class StatusReads {
         if (status.isFollower()) {
             view.put("ageMillis", node.ageMillis());
         }
-        SubtreeSummary followers = node.followers().below();
+        Frame.Report followers = node.followers().below();
         view.putObject("followers").put("count", followers.followers())
                 .put("lowestRevision", followers.followers() == 0 ? null : followers.lowestRevision())
                 .put("restartPending", node.followers().outdated().instances());

@@ -27,7 +27,6 @@ import io.quarkiverse.raftconfig.cluster.follow.Packets;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.follow.Serving;
-import io.quarkiverse.raftconfig.cluster.follow.SubtreeSummary;
 import io.quarkiverse.raftconfig.cluster.follow.Ticket;
 import io.quarkiverse.raftconfig.cluster.follow.Timing;
 import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
@@ -58,12 +57,13 @@ final class FeedServer implements Followers {
     private long lastQuestion;
     private Runnable onNewBuilds = () -> {
     };
-    private volatile SubtreeSummary below = SubtreeSummary.NONE;
-    private volatile Outdated outdated = Outdated.NONE;
     private volatile boolean stopped;
+    // Views of the census, for other threads.
+    private volatile Frame.Report below = Frame.Report.NONE;
+    private volatile Outdated outdated = Outdated.NONE;
     private volatile SortedSet<Build> builds = Collections.emptySortedSet();
 
-    private record Wait(long revision, SortedMap<Long, SubtreeSummary> followers, long deadlineMillis,
+    private record Wait(long revision, SortedMap<Long, Frame.Report> followers, long deadlineMillis,
             CompletableFuture<Reply.Awaited> answer) {
     }
 
@@ -140,8 +140,8 @@ final class FeedServer implements Followers {
             close(over);
         }
         links.forEach(this::serve);
-        below = serving.below();
-        outdated = serving.outdated();
+        below = serving.census().total();
+        outdated = serving.census().outdated();
         waits.removeIf(this::isOver);
         if (!links.isEmpty()) {
             tick.setToEarlierOf(loop.nowMillis() + (waits.isEmpty() ? TICK_MILLIS : TICK_MILLIS_WHILE_AWAITED));
@@ -150,7 +150,7 @@ final class FeedServer implements Followers {
 
     /** Only now and then: a follower must not make the members announce builds all the time. */
     private void updateBuilds() {
-        SortedSet<Build> now = serving.builds();
+        SortedSet<Build> now = serving.census().builds();
         if (now != builds && !now.equals(builds)) {
             builds = now;
             onNewBuilds.run();
@@ -167,7 +167,7 @@ final class FeedServer implements Followers {
     }
 
     @Override
-    public SubtreeSummary below() {
+    public Frame.Report below() {
         return below;
     }
 
@@ -196,7 +196,7 @@ final class FeedServer implements Followers {
 
     @Override
     public CompletionStage<Frame.Census> census() {
-        return stopped ? Followers.NONE.census() : CompletableFuture.supplyAsync(serving::census, loop::execute);
+        return stopped ? Followers.NONE.census() : CompletableFuture.supplyAsync(serving.census()::instances, loop::execute);
     }
 
     @Override

@@ -1,0 +1,135 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+
+/**
+ * All that a node knows about the instances that follow it, directly or through others. Not thread-safe.
+ * <p>
+ * Each direct follower reports for itself and for those below it. It uses four frames, because they change at different rates,
+ * and earlier versions send only some of them:
+ *
+ * <pre>
+ * Report    how many, and their lowest revision     {@link #total}
+ * Builds    which builds can be asked               {@link #builds}
+ * Pending   how many need a restart                 {@link #outdated}
+ * Census    the condition of each build             {@link #instances}
+ * </pre>
+ */
+public final class FollowerCensus {
+    private final SortedMap<Long, Subtree> byLink = new TreeMap<>();
+    /** Null if it must be computed again. */
+    private @Nullable SortedSet<Build> builds;
+    /** Null if it must be computed again. */
+    private @Nullable Outdated outdated;
+
+    /** One direct follower, with those below it. Until it reports, it is one unknown instance without a state. */
+    private static final class Subtree {
+        Frame.Report total = new Frame.Report(1, 0);
+        List<Build> builds = List.of(Build.UNKNOWN);
+        Outdated outdated = Outdated.NONE;
+        Frame.Census instances = Frame.Census.EMPTY;
+
+        /** A follower of an earlier version reports only how many there are. */
+        Frame.Census instancesOrUnknown() {
+            return total.followers() == 0 || !instances.builds().isEmpty() ? instances
+                    : Frame.Census.of(Build.UNKNOWN, Instances.of(total.followers(), total.lowestRevision()));
+        }
+    }
+
+    FollowerCensus() {
+    }
+
+    void add(long link) {
+        byLink.put(link, new Subtree());
+        builds = null;
+    }
+
+    void remove(long link) {
+        if (byLink.remove(link) != null) {
+            builds = null;
+            outdated = null;
+        }
+    }
+
+    /**
+     * Records one of the four frames. Ignores other frames, and those of a follower that is not counted.
+     *
+     * @param mayServe whether the follower can have others below it. If not, its builds and their conditions count as those of
+     *        one instance
+     */
+    void received(long link, Frame frame, boolean mayServe) {
+        Subtree subtree = byLink.get(link);
+        if (subtree == null) {
+            return;
+        }
+        if (frame instanceof Frame.Report report) {
+            subtree.total = report;
+        } else if (frame instanceof Frame.Builds announced) {
+            subtree.builds = List.copyOf(Build.limited(announced.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1)));
+            builds = null;
+        } else if (frame instanceof Frame.Pending pending) {
+            subtree.outdated = mayServe ? pending.outdated() : Outdated.of(pending.outdated().byName().keySet());
+            outdated = null;
+        } else if (frame instanceof Frame.Census census) {
+            subtree.instances = mayServe ? census : firstInstance(census);
+        }
+    }
+
+    private static Frame.Census firstInstance(Frame.Census census) {
+        return Frame.Census.sum(census.builds().entrySet().stream().limit(1)
+                .map(it -> Frame.Census.of(it.getKey(), it.getValue().single(it.getValue().lowestRevision()))));
+    }
+
+    /** How many followers there are, and the lowest revision among them. */
+    public Frame.Report total() {
+        return byLink.values().stream().map(it -> it.total).reduce(Frame.Report.NONE, Frame.Report::and);
+    }
+
+    /** The same for one direct follower, with those below it. */
+    Frame.Report total(long link) {
+        Subtree subtree = byLink.get(link);
+        return subtree == null ? Frame.Report.NONE : subtree.total;
+    }
+
+    /** See {@link Build#limited}. */
+    public SortedSet<Build> builds() {
+        SortedSet<Build> all = builds;
+        if (all == null) {
+            all = Collections.unmodifiableSortedSet(
+                    Build.limited(byLink.values().stream().flatMap(it -> it.builds.stream()).sorted()));
+            builds = all;
+        }
+        return all;
+    }
+
+    /** The direct followers that have {@code build}, themselves or below them. */
+    List<Long> linksTo(Build build) {
+        return byLink.entrySet().stream().filter(it -> it.getValue().builds.contains(build)).map(Map.Entry::getKey).toList();
+    }
+
+    /** The followers that use older values until they restart. */
+    public Outdated outdated() {
+        Outdated all = outdated;
+        if (all == null) {
+            all = byLink.values().stream().map(it -> it.outdated).reduce(Outdated.NONE, Outdated::and);
+            outdated = all;
+        }
+        return all;
+    }
+
+    /** By build. Unlike the other views, this is too slow to be read after each write. */
+    public Frame.Census instances() {
+        return Frame.Census.sum(byLink.values().stream().map(Subtree::instancesOrUnknown));
+    }
+}
