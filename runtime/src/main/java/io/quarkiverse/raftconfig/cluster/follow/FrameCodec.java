@@ -7,6 +7,7 @@ import java.util.SortedMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationCodec;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
@@ -108,7 +109,8 @@ public final class FrameCodec {
                 if (it.about() != null) {
                     write(out, it.about());
                 }
-            }, (in, version) -> new Frame.Try(in.i64(), constant(STEPS, in), in.natural(), in.all(4, ByteReader::string),
+            }, (in, version) -> new Frame.Try(in.i64(), ApplicationCodec.constant(STEPS, in), in.natural(),
+                    in.all(4, ByteReader::string),
                     in.all(8, ApplicationCodec::build), in.optional(ByteReader::bytes), version < EXTENDED ? null : about(in)))
             .add(11, Frame.Tried.class, (out, it) -> {
                 out.i64(it.trial()).u8(STEPS.indexOf(it.step())).field(it.tally(), FrameCodec::write);
@@ -116,11 +118,11 @@ public final class FrameCodec {
                     out.all(it.tally().uses().entrySet(), (to, use) -> to.field(use.getKey(), ApplicationCodec::write)
                             .u8(USES.indexOf(use.getValue())));
                 }
-            }, (in, version) -> new Frame.Tried(in.i64(), constant(STEPS, in), tally(in, version)))
+            }, (in, version) -> new Frame.Tried(in.i64(), ApplicationCodec.constant(STEPS, in), tally(in, version)))
             .add(12, Frame.Pending.class, (out, it) -> ApplicationCodec.write(out, it.outdated()),
                     in -> new Frame.Pending(ApplicationCodec.outdated(in)))
-            .add(13, Frame.Census.class, ApplicationCodec::write,
-                    (in, version) -> ApplicationCodec.census(in, version >= EXTENDED));
+            .add(13, Frame.Census.class, (out, it) -> ApplicationCodec.writeCensus(out, it.builds()),
+                    (in, version) -> new Frame.Census(ApplicationCodec.census(in, version >= EXTENDED)));
 
     private FrameCodec() {
     }
@@ -161,7 +163,7 @@ public final class FrameCodec {
         } else if (frame instanceof Frame.Tried tried) {
             return !tried.tally().uses().isEmpty();
         } else if (frame instanceof Frame.Census census) {
-            return ApplicationCodec.isExtended(census);
+            return ApplicationCodec.isExtended(census.builds());
         } else if (frame instanceof Frame.Builds announced) {
             return announced.builds().size() >= FORMER_BUILDS_MAX;
         }
@@ -238,12 +240,13 @@ public final class FrameCodec {
     private static Tally tally(ByteReader in, int version) {
         return new Tally(in.natural(), in.natural(), in.natural(), in.natural(), in.natural(), in.natural(),
                 in.all(8, ApplicationCodec::build),
-                in.all(13, from -> new Voice(from.string(), from.string(), constant(VOTES, from), from.string())),
+                in.all(13,
+                        from -> new Voice(from.string(), from.string(), ApplicationCodec.constant(VOTES, from), from.string())),
                 version < EXTENDED ? Collections.emptySortedMap() : uses(in));
     }
 
     private static SortedMap<Build, Use> uses(ByteReader in) {
-        return ApplicationCodec.map(in, ApplicationCodec::build, from -> constant(USES, from));
+        return ApplicationCodec.map(in, ApplicationCodec::build, from -> ApplicationCodec.constant(USES, from));
     }
 
     private static void write(ByteWriter out, Frame.About about) {
@@ -254,14 +257,6 @@ public final class FrameCodec {
     private static Frame.About about(ByteReader in) {
         return new Frame.About(in.all(4, ByteReader::string), in.string(), in.string(), in.natural(), in.natural(),
                 in.string());
-    }
-
-    static <E> E constant(List<E> all, ByteReader in) {
-        int code = in.u8();
-        if (code >= all.size()) {
-            throw new MalformedException("no such constant: " + code);
-        }
-        return all.get(code);
     }
 
     /** A kind of a later version may mean that the request was carried out. */

@@ -28,7 +28,7 @@ public record Build(String application, String schema, List<String> profiles) im
 
     /** The most that a node announces. */
     public static final int ANNOUNCED_MAX = 1_024;
-    public static final int TEXT_MAX = 255;
+    static final int TEXT_MAX = 255;
 
     private static final Comparator<Build> ORDER = Comparator.comparing(Build::application).thenComparing(Build::schema)
             .thenComparing(Build::profiles,

@@ -33,7 +33,7 @@ public record Instances(long count, long lowestRevision, Outdated outdated, List
     }
 
     /** With what an earlier version reports. */
-    public Instances(long count, long lowestRevision, Outdated outdated, List<String> outdatedNodes,
+    Instances(long count, long lowestRevision, Outdated outdated, List<String> outdatedNodes,
             SortedMap<FailedPlace, Long> failed) {
         this(count, lowestRevision, outdated, outdatedNodes, failed, Collections.emptySortedMap(),
                 Collections.emptySortedMap());

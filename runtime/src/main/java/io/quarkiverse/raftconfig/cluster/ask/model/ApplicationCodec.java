@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.cluster.follow;
+package io.quarkiverse.raftconfig.cluster.ask.model;
 
 import java.util.List;
 import java.util.SortedMap;
@@ -10,23 +10,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Description;
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
-import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
-import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /** The bytes of what applications are asked and answer, as fields of frames. */
-final class ApplicationCodec {
+public final class ApplicationCodec {
     /** An application may be faulty, and its texts end up in responses. */
     private static final int TEXT_LENGTH_MAX = 1_000;
     private static final int PLACES_MAX = 100;
@@ -39,13 +29,13 @@ final class ApplicationCodec {
     }
 
     /** The profiles are part of the second text, because earlier versions pass that on unchanged. */
-    static void write(ByteWriter out, Build build) {
+    public static void write(ByteWriter out, Build build) {
         out.string(build.application())
                 .string(build.profiles().isEmpty() ? build.schema()
                         : build.schema() + " " + String.join(",", build.profiles()));
     }
 
-    static Build build(ByteReader in) {
+    public static Build build(ByteReader in) {
         String application = in.string();
         String text = in.string();
         if (Math.max(application.length(), text.length()) > Build.TEXT_MAX) {
@@ -55,14 +45,14 @@ final class ApplicationCodec {
         return new Build(application, parts[0], parts.length == 1 ? List.of() : List.of(parts[1].split(",", -1)));
     }
 
-    static void write(ByteWriter out, Inquiry inquiry) {
+    public static void write(ByteWriter out, Inquiry inquiry) {
         out.u8(TOPICS.indexOf(inquiry.topic())).i64(inquiry.revision()).all(inquiry.changes(), ApplicationCodec::write)
                 .all(inquiry.otherwise(), ApplicationCodec::write).all(inquiry.secrets(), ByteWriter::string)
                 .flag(inquiry.isTemporary()).i64(inquiry.proposal());
     }
 
     /** Null for a topic of a later version. */
-    static @Nullable Inquiry inquiry(ByteReader in) {
+    public static @Nullable Inquiry inquiry(ByteReader in) {
         int topic = in.u8();
         return topic >= TOPICS.size() ? null
                 : new Inquiry(TOPICS.get(topic), in.natural(), in.all(5, ApplicationCodec::change),
@@ -78,11 +68,11 @@ final class ApplicationCodec {
         return new Change(in.string(), in.optional(ByteReader::string), Expectation.none());
     }
 
-    static void write(ByteWriter out, Verdict verdict) {
+    public static void write(ByteWriter out, Verdict verdict) {
         writeMap(out.flag(verdict.isComplete()), verdict.findings(), ByteWriter::string, ApplicationCodec::write);
     }
 
-    static Verdict verdict(ByteReader in) {
+    public static Verdict verdict(ByteReader in) {
         return new Verdict(in.flag(), map(in, ByteReader::string, ApplicationCodec::finding));
     }
 
@@ -97,7 +87,7 @@ final class ApplicationCodec {
     }
 
     private static Finding finding(ByteReader in) {
-        Usage usage = new Usage(FrameCodec.constant(EFFECTS, in), places(in), places(in), in.optional(ApplicationCodec::text),
+        Usage usage = new Usage(constant(EFFECTS, in), places(in), places(in), in.optional(ApplicationCodec::text),
                 in.optional(from -> new Usage.Shadow(text(from), text(from), from.i32())));
         return new Finding(usage, in.flag(), in.optional(ApplicationCodec::text), in.optional(ApplicationCodec::text),
                 in.flag(), in.all(8, ApplicationCodec::failedPlace));
@@ -111,7 +101,7 @@ final class ApplicationCodec {
         return new FailedPlace(text(in), text(in));
     }
 
-    static void write(ByteWriter out, Description description) {
+    public static void write(ByteWriter out, Description description) {
         out.all(description.declarations(),
                 (to, it) -> to.string(it.name()).string(it.type()).string(it.allowed()).flag(it.isOptional())
                         .u8(EFFECTS.indexOf(it.effect())).string(it.declaredBy()).flag(it.isSecret()).flag(it.isOtherName())
@@ -119,34 +109,34 @@ final class ApplicationCodec {
         out.all(description.mappings(), (to, it) -> to.string(it.prefix()).string(it.declaredBy()));
     }
 
-    static Description description(ByteReader in) {
+    public static Description description(ByteReader in) {
         return new Description(in.all(28, ApplicationCodec::declared),
                 in.all(8, from -> new Description.Mapping(text(from), text(from))));
     }
 
     private static Description.Declared declared(ByteReader in) {
-        return new Description.Declared(text(in), text(in), text(in), in.flag(), FrameCodec.constant(EFFECTS, in), text(in),
+        return new Description.Declared(text(in), text(in), text(in), in.flag(), constant(EFFECTS, in), text(in),
                 in.flag(), in.flag(), in.all(4, ApplicationCodec::text), in.all(4, ApplicationCodec::text));
     }
 
-    static void write(ByteWriter out, Outdated outdated) {
+    public static void write(ByteWriter out, Outdated outdated) {
         writeMap(out.i64(outdated.instances()), outdated.byName(), ByteWriter::string, ByteWriter::i64);
     }
 
-    static Outdated outdated(ByteReader in) {
+    public static Outdated outdated(ByteReader in) {
         return new Outdated(in.natural(), map(in, ByteReader::string, ByteReader::natural));
     }
 
     /** Whether {@code census} has values for the fields that version 2 appends. */
-    static boolean isExtended(Frame.Census census) {
-        return census.builds().values().stream()
+    public static boolean isExtended(SortedMap<Build, Instances> census) {
+        return census.values().stream()
                 .anyMatch(instances -> !instances.rejectedNames().isEmpty() || !instances.startupValues().isEmpty());
     }
 
-    static void write(ByteWriter out, Frame.Census census) {
-        writeMap(out, census.builds(), ApplicationCodec::write, ApplicationCodec::write);
+    public static void writeCensus(ByteWriter out, SortedMap<Build, Instances> census) {
+        writeMap(out, census, ApplicationCodec::write, ApplicationCodec::write);
         if (isExtended(census)) {
-            for (Instances instances : census.builds().values()) {
+            for (Instances instances : census.values()) {
                 writeMap(out, instances.rejectedNames(), ApplicationCodec::write,
                         (to, names) -> to.all(names, ByteWriter::string));
                 writeMap(out, instances.startupValues(), ByteWriter::string, ByteWriter::string);
@@ -154,14 +144,14 @@ final class ApplicationCodec {
         }
     }
 
-    static Frame.Census census(ByteReader in, boolean isExtended) {
+    public static SortedMap<Build, Instances> census(ByteReader in, boolean isExtended) {
         SortedMap<Build, Instances> builds = map(in, ApplicationCodec::build, ApplicationCodec::instances);
         if (isExtended) {
             builds.replaceAll((build, instances) -> instances.with(
                     map(in, ApplicationCodec::failedPlace, from -> from.all(4, ApplicationCodec::text)),
                     map(in, ApplicationCodec::text, ApplicationCodec::text)));
         }
-        return new Frame.Census(builds);
+        return builds;
     }
 
     private static void write(ByteWriter out, Instances instances) {
@@ -175,19 +165,28 @@ final class ApplicationCodec {
                 map(in, ApplicationCodec::failedPlace, ByteReader::natural));
     }
 
-    static <K, V> void writeMap(ByteWriter out, SortedMap<K, V> map, BiConsumer<ByteWriter, K> key,
+    public static <K, V> void writeMap(ByteWriter out, SortedMap<K, V> map, BiConsumer<ByteWriter, K> key,
             BiConsumer<ByteWriter, V> value) {
         out.all(map.entrySet(), (to, entry) -> to.field(entry.getKey(), key).field(entry.getValue(), value));
     }
 
     /** Each entry must have at least 8 bytes. */
-    static <K extends Comparable<K>, V> SortedMap<K, V> map(ByteReader in, Function<ByteReader, K> key,
+    public static <K extends Comparable<K>, V> SortedMap<K, V> map(ByteReader in, Function<ByteReader, K> key,
             Function<ByteReader, V> value) {
         SortedMap<K, V> map = new TreeMap<>();
         for (int left = in.count(8); left > 0; left--) {
             map.put(key.apply(in), value.apply(in));
         }
         return map;
+    }
+
+    /** @param all by their codes */
+    public static <E> E constant(List<E> all, ByteReader in) {
+        int code = in.u8();
+        if (code >= all.size()) {
+            throw new MalformedException("no such constant: " + code);
+        }
+        return all.get(code);
     }
 
     private static List<String> places(ByteReader in) {
