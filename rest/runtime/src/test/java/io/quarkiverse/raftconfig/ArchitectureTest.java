@@ -225,7 +225,7 @@ class ArchitectureTest {
     @Test
     void nobodyInterruptsAnother() {
         // given those that wait for a stage on the caller's thread, or for a fold, and set its flag again
-        Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.RunningNode", ROOT + ".runtime.NodeStart",
+        Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.EmbeddedNode", ROOT + ".runtime.NodeStart",
                 ROOT + ".cluster.wire.VertxLoop",
                 ROOT + ".writes.client.BlockingConfigStore", ROOT + ".writes.client.BlockingWatch",
                 ROOT + ".cluster.disk.JournaledVolume",

@@ -6,7 +6,8 @@
  * <li>{@code ports} has the interfaces through which a node reaches its disk, its peers and its threads;
  * <li>{@code disk} and {@code wire} implement them, with MapDB and with HTTP/2;
  * <li>{@code follow} is the algorithm of followers, which are not members;
- * <li>{@code trial} is the algorithm that tries values before they are written.
+ * <li>{@code trial} is the algorithm that tries values before they are written;
+ * <li>{@code ask} asks the applications on all nodes whether they can use new values.
  * </ul>
  * {@link io.quarkiverse.raftconfig.cluster.TimeLimits} says how long a node waits for others.
  * Only {@code disk} and {@code wire} touch files and sockets, so the same node runs in a process and in a simulation.

@@ -51,7 +51,7 @@ import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InstanceHandle;
 import io.smallrye.config.SmallRyeConfig;
 
-/** The application can be asked about values: by writes on this node, by the HTTP API, and by other nodes. */
+/** The last {@link StartPhase}: writes on this node, the HTTP API and other nodes can ask the application about values. */
 record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Keepers keepers, HeldValues held, OldValues oldValues,
         Shadows shadows,
         HypotheticalConfig hypothetical) implements StartPhase {

@@ -22,7 +22,8 @@ import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
- * The application's configuration is complete. Its cached names, live values and log levels are updated after each change.
+ * The second {@link StartPhase}: the application's configuration is complete. Its cached names, live values and log levels are
+ * updated after each change.
  *
  * @param classes loads the application's classes
  */

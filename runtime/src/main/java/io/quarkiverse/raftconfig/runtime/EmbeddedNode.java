@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Read
 import io.quarkiverse.raftconfig.runtime.settings.Settings;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
-/** A node with its threads, data directory and port. Thread-safe. */
+/** The node that runs inside this application, with its threads, data directory and port. Thread-safe. */
 public final class EmbeddedNode implements NodeHealth, AutoCloseable {
     private final Settings settings;
     private final Runnable release;
@@ -60,6 +60,7 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
         node.caughtUp().thenRun(() -> settled = true);
     }
 
+    /** A member or a follower. */
     Node node() {
         return node;
     }
@@ -161,7 +162,7 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
         }
     }
 
-    /** @param client client, whose watches and trials end when the application stops */
+    /** @param client whose watches and trials end when the application stops */
     void usedBy(ConfigClient client) {
         this.client = client;
     }

@@ -19,9 +19,10 @@ import io.smallrye.config.inject.ConfigProducerUtil;
 
 record LiveValueSpec(String name, String type, boolean mapping, String defaultValue) {
     static LiveValueSpec of(InjectionPoint point) {
-        LiveValueOf follows = point.getQualifiers().stream().filter(LiveValueOf.class::isInstance).map(LiveValueOf.class::cast)
+        LiveValueOf qualifier = point.getQualifiers().stream().filter(LiveValueOf.class::isInstance)
+                .map(LiveValueOf.class::cast)
                 .findFirst().orElseThrow();
-        return new LiveValueSpec(follows.name(), follows.type(), follows.mapping(), follows.defaultValue());
+        return new LiveValueSpec(qualifier.name(), qualifier.type(), qualifier.mapping(), qualifier.defaultValue());
     }
 
     /**

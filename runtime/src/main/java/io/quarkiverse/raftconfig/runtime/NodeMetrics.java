@@ -43,7 +43,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
         status("leader.known", "1 if this node knows a leader or, on a follower, if a member confirms its values; else 0",
                 status -> flag(status.leader() != null || (status.isFollower() && status.caughtUp())));
         status("leading", "1 on the leader, else 0", status -> flag(status.role() == Role.LEADER));
-        followNode();
+        listenToNode();
         status("term", "The term of the algorithm, which rises with each election", NodeStatus::term);
         status("voters", "The members whose votes count", NodeStatus::voters);
         status("voters.reachable", "The voters that are connected to this node, itself included", NodeStatus::reachableVoters);
@@ -94,7 +94,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
         gauge("watches.limit", "The most watches that may be open", () -> watchesMax);
     }
 
-    private void followNode() {
+    private void listenToNode() {
         AtomicLong changes = new AtomicLong();
         node.node().addListener(new NodeListener() {
             private long lastTerm;

@@ -125,7 +125,7 @@ final class NodeStart {
     }
 
     private EmbeddedNode startFollower() {
-        NodeId name = settings.nodeId() != null ? settings.nodeId() : madeName();
+        NodeId name = settings.nodeId() != null ? settings.nodeId() : defaultName();
         settings.given().unknown().forEach(it -> RaftConfigLog.LOG.unknownSetting(name.value(), it));
         EmbeddedNode node = FollowerStart.begin(settings, names, name, cleanups);
         cleanups.replaceAllBy(node::close);
@@ -204,7 +204,7 @@ final class NodeStart {
     }
 
     private NodeId nameOfBlank() {
-        NodeId name = settings.nodeId() != null ? settings.nodeId() : madeName();
+        NodeId name = settings.nodeId() != null ? settings.nodeId() : defaultName();
         isBlank = true;
         // Checked before the directory is bound to this name.
         refuseBlank(name);
@@ -212,7 +212,7 @@ final class NodeStart {
     }
 
     /** The name of the host or pod, otherwise a random name. */
-    private static NodeId madeName() {
+    private static NodeId defaultName() {
         return Optional.ofNullable(System.getenv("HOSTNAME")).filter(NodeId::isValid).map(NodeId::new)
                 .orElseGet(() -> new NodeId("node-" + Integer.toHexString(new SecureRandom().nextInt())));
     }
@@ -385,7 +385,7 @@ final class NodeStart {
                 awaited.get(Math.min(waitMillis, leftMillis), TimeUnit.MILLISECONDS);
                 return;
             } catch (TimeoutException e) {
-                say(waiting(node.status(), what));
+                logWait(waiting(node.status(), what));
                 waitMillis = REPEAT_MILLIS;
             } catch (CancellationException e) {
                 throw failure(e);
@@ -437,7 +437,7 @@ final class NodeStart {
      * Logs that the start waits. Before logging is configured, messages are buffered, and would never appear if the start
      * hangs: then it prints to stderr.
      */
-    private static void say(String what) {
+    private static void logWait(String what) {
         if (InitialConfigurator.DELAYED_HANDLER.isActivated()) {
             RaftConfigLog.LOG.startWaits(what);
         } else {

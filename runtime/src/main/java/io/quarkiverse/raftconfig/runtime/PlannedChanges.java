@@ -37,7 +37,7 @@ public class PlannedChanges {
             return;
         }
         ExecutorService workers = Arc.container().getExecutorService();
-        // The status follows a moment after the event.
+        // The status changes a moment after the event.
         AtomicReference<@Nullable Boolean> leads = new AtomicReference<>();
         DuePlans due = new DuePlans(node.node()::state, () -> !node.stopping()
                 && Objects.requireNonNullElseGet(leads.get(), () -> node.status().role() == Role.LEADER),

@@ -26,9 +26,9 @@ import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InjectableBean;
 
 /**
- * The application builds its configuration, with the replicated properties as one source.
+ * The first {@link StartPhase}: the application builds its configuration, with the replicated properties as one source.
  *
- * @param view what the node has to show
+ * @param view the applied state, and the values of a trial
  * @param values what the application sees of that
  * @param earlyClasses the classes of the beans that exist already, such as the filters of Quarkus REST
  */

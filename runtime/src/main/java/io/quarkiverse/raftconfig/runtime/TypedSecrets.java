@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.runtime.schema.Trait;
 final class TypedSecrets implements NodeListener {
 
     /** Until then, members with the same build have announced it. */
-    private static final Duration FIRST_LOOK = Duration.ofSeconds(10);
+    private static final Duration FIRST_CHECK = Duration.ofSeconds(10);
 
     private final Node node;
     private final List<String> names;
@@ -36,8 +36,8 @@ final class TypedSecrets implements NodeListener {
                 .filter(it -> !embedded.nameRules().isSecretByName(it)).toList();
         if (!names.isEmpty()) {
             TypedSecrets secrets = new TypedSecrets(embedded.node(), names);
-            embedded.later(embedded.node().isFollower() ? Duration.ZERO : FIRST_LOOK, () -> {
-                secrets.look();
+            embedded.later(embedded.node().isFollower() ? Duration.ZERO : FIRST_CHECK, () -> {
+                secrets.check();
                 embedded.node().addListener(secrets);
             });
         }
@@ -45,10 +45,10 @@ final class TypedSecrets implements NodeListener {
 
     @Override
     public void stateChanged(PublishedState before, PublishedState after) {
-        look();
+        check();
     }
 
-    private void look() {
+    private void check() {
         if (!warned.get() && node.mayMeetOtherBuilds() && warned.compareAndSet(false, true)) {
             RaftConfigLog.LOG.secretByTypeOnly(PropertyName.shortened(names, name -> name));
         }

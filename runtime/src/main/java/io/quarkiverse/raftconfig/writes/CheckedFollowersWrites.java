@@ -36,7 +36,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
- * Checks the writes of followers on a member. A follower is another application, which may be faulty or in wrong hands: it
+ * Checks the writes of followers on a member. A follower is another application, which may be faulty or compromised: it
  * writes only below the allowed prefixes, and no secrets, because it may lack the key that protects them. Then the
  * {@link Writer} checks the write as that of a client.
  * <p>

@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
-/** {@link Rule#OTHER_APPLICATIONS}: what they are asked about a write. */
+/** {@link Rule#OTHER_APPLICATIONS}: turns a write into the question that {@code cluster.ask} brings to them. */
 final class Inquiries {
     private Inquiries() {
     }

@@ -32,7 +32,7 @@ public record StartAfterWrite(ApplicationChecks values) {
         if (problems.isEmpty()) {
             return;
         }
-        // A follower may be in wrong hands, so it does not learn what the application declares.
+        // A follower may be compromised, so it does not learn what the application declares.
         throw new Refused(write.origin() != Write.Origin.FOLLOWER ? problems
                 : problems.stream().map(it -> new Violation(it.name(),
                         "would keep the application of the members from starting after this write")).distinct().toList());

@@ -153,7 +153,7 @@ public final class TrialBeforeWrite {
     private static RaftConfigException failure(Verdict verdict, List<String> names, PublishedState now) {
         if (verdict.reason() == Reason.OBJECTED) {
             boolean isOne = names.size() == 1;
-            return new Refused(verdict.voices().stream().map(it -> isOne
+            return new Refused(verdict.results().stream().map(it -> isOne
                     ? new Violation(PropertyName.printable(names.get(0)), "was tried: " + it.shown())
                     : new Violation("trial", "has failed: " + it.shown())).toList());
         } else if (verdict.reason() == Reason.OVERTAKEN) {

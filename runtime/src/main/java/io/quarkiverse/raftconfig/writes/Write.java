@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
  * One write, as its caller means it: with the names of its properties, and with secrets in clear text.
  *
  * @param transaction the author, comment, idempotency key, conditions and changes
- * @param target from which the changes follow; null if the caller has listed them
+ * @param target from which the changes are computed; null if the caller has listed them
  * @param internal changes of plans and proposals that are stored already, by their internal names
  * @param trial of the new values; null for none. It can be used once
  * @param timeout without the time of the trial
@@ -84,7 +84,7 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         return of(origin, kind, encoded, timeout).changing(encoded.changes());
     }
 
-    /** @param newTarget from which the changes follow; the transaction has none */
+    /** @param newTarget from which the changes are computed; the transaction has none */
     public Write about(Target newTarget) {
         return new Write(origin, kind, transaction, newTarget, internal, schedule, trial, rights, guards, options, timeout);
     }

@@ -143,7 +143,7 @@ public final class Writer {
         Write asked = attempt.asked;
         attempt.write = asked.target() instanceof Target.WholeBackup ? TargetChanges.of(asked, local)
                 : Undo.recognized(asked, local);
-        if (!followsFromState(asked)) {
+        if (!hasChangesFromState(asked)) {
             apply(attempt, local, Rule.Stage.BEFORE_READ);
         }
         Write write = attempt.write;
@@ -173,7 +173,7 @@ public final class Writer {
                         || Inquiries.comparesFail(transaction, local));
     }
 
-    private static boolean followsFromState(Write write) {
+    private static boolean hasChangesFromState(Write write) {
         return write.target() != null && !(write.target() instanceof Target.WholeBackup);
     }
 
@@ -213,9 +213,9 @@ public final class Writer {
                 write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline);
     }
 
-    /** Step 1 of a write whose changes follow from the state. */
+    /** Step 1 of a write whose changes are computed from the state. */
     private void applyToTarget(Attempt attempt, Basis basis) {
-        if (followsFromState(attempt.write)) {
+        if (hasChangesFromState(attempt.write)) {
             attempt.write = TargetChanges.of(attempt.write, basis);
             apply(attempt, basis, Rule.Stage.BEFORE_READ);
         }

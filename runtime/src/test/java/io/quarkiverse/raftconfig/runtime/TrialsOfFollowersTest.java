@@ -95,7 +95,7 @@ class TrialsOfFollowersTest {
 
         Verdict verdict = verdict(conducted);
         assertThat(verdict.reason()).isEqualTo(Reason.LOST);
-        assertThat(verdict.voices()).anySatisfy(it -> assertThat(it.application()).isEqualTo("orders"));
+        assertThat(verdict.results()).anySatisfy(it -> assertThat(it.application()).isEqualTo("orders"));
         await().atMost(ONE_MINUTE).until(() -> users().isEmpty());
         assertThat(apps).filteredOn(it -> it.name.equals("orders")).filteredOn(it -> it.hasTried).hasSize(1);
     }

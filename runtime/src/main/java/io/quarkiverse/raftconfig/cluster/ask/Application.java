@@ -16,15 +16,15 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
 import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 
-/** The application on this node. */
+/** The application on this node, as other nodes ask it. {@code runtime.answer.LocalApplication} implements it. */
 public interface Application {
-    /** The answer of a node that could not check the values. */
+    /** The answer if no instance of the build could check the values in time. */
     Reply NOT_CHECKED = new Reply.Failed(Reply.QuestionFailure.UNAVAILABLE, "the application can't check values now");
 
     Build build();
 
     /**
-     * Called on a loop, so it must not block.
+     * Answers {@code inquiry}. Called on a loop, so it must not block.
      *
      * @param timeoutMillis how long the node that asks will wait
      */
@@ -49,7 +49,7 @@ public interface Application {
     }
 
     /**
-     * Finds out whether the application is well. Takes at most a few seconds.
+     * Checks whether the application is healthy. Takes at most a few seconds.
      *
      * @param now when it begins
      */

@@ -35,13 +35,13 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * The applications that read the properties: on the members, and on all followers. Members announce to each other which builds
  * run on them and below them. So a write asks one instance of each, and nobody if there is only one build.
  * <p>
- * An application may be faulty, or in wrong hands. So it can delay and reject only a few writes, except those of its own
+ * An application may be faulty, or compromised. So it can delay and reject only a few writes, except those of its own
  * names, {@code %application.x}. Thread-safe.
  */
 public final class Applications {
-    /** A build that did not answer in time is only asked about writes with its own names for so long. */
+    /** For this time after a build has missed a timeout, it is only asked about writes of its own names. */
     private static final long SILENT_MILLIS = 30_000;
-    /** More are not checked: they would have to be sent to every application. */
+    /** Larger writes are not checked: they would have to be sent to every application. */
     private static final int VALUES_BYTES_MAX = 1 << 20;
     /** For one write, to all builds together. The builds that don't fit are not asked. */
     private static final int SENT_BYTES_MAX = 32 << 20;

@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
- * The other members, which are asked about their followers in the messages that a member exchanges with its own. Thread-safe.
+ * Sends frames to the other members. A member answers for its own application and for its followers. Thread-safe.
  */
 public interface OtherMembers {
     /** @return the answers that arrived in time; fails if this node can't ask */

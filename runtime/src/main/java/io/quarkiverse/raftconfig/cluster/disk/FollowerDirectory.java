@@ -15,8 +15,8 @@ import io.quarkiverse.raftconfig.raft.codec.FieldCodec;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /**
- * The data directory of a follower. It has the last state, so that the next start does not need a node to follow. One
- * file, which is replaced as a whole. For one thread.
+ * The data directory of a follower. It has the last state, so that the follower can start while no member is reachable. That is
+ * one file, which is replaced as a whole. Not thread-safe.
  */
 public final class FollowerDirectory implements AutoCloseable {
     private static final String FILE = "followed";
@@ -41,7 +41,7 @@ public final class FollowerDirectory implements AutoCloseable {
 
     /**
      * @param formerClusters which it has left
-     * @param state a whole step of {@code state.StepWriter}
+     * @param state a whole step of {@code StepWriter}
      * @param confirmedAtMillis when a member last confirmed that state, since 1970
      */
     public record Kept(ClusterId cluster, List<ClusterId> formerClusters, Bytes state, long confirmedAtMillis) {

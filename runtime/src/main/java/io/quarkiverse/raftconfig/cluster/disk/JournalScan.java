@@ -128,9 +128,9 @@ final class JournalScan {
         long previous = -1;
         Sector first = frameAt(0);
         while (first != null) {
-            boolean follows = previous >= 0 ? first.sequence() == previous + 1
+            boolean isNext = previous >= 0 ? first.sequence() == previous + 1
                     : overlap ? first.sequence() <= last + 1 : first.sequence() == last + 1;
-            if (!follows) {
+            if (!isNext) {
                 throw damaged("frame " + first.sequence() + " at sector " + position + " comes after frame "
                         + (previous >= 0 ? previous : last));
             }

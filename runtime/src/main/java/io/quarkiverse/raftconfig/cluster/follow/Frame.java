@@ -15,7 +15,10 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
-/** What a follower and its source send each other. {@link FrameCodec} has the bytes. */
+/**
+ * What a follower and its source send each other. Members use some of these frames too, to ask each other's applications and
+ * followers. {@link FrameCodec} has the bytes.
+ */
 public sealed interface Frame {
     /**
      * The first frame of a follower.
@@ -136,7 +139,7 @@ public sealed interface Frame {
      * From a source: a part of a step to a later state. The follower applies the step when it has all parts.
      *
      * @param last whether the step is complete with it
-     * @param bytes of a {@code state.StepWriter}
+     * @param bytes of a {@code StepWriter}
      */
     record Part(boolean last, Bytes bytes) implements Frame {
     }
@@ -164,7 +167,7 @@ public sealed interface Frame {
      *        they were not written
      * @param leftOut the applications that don't take part
      * @param one the builds of which one instance below has to be asked, in step {@link Step#ONE}
-     * @param changes an encoded {@code state.Transaction}, with secrets as they are stored; null if they are not needed, or
+     * @param changes an encoded {@code Transaction}, with secrets as they are stored; null if they are not needed, or
      *        were received before
      * @param about null if it was received before, or if a node of an earlier version has sent the frame or passed it on
      */

@@ -12,8 +12,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Use;
-import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
@@ -232,8 +232,9 @@ public final class FrameCodec {
     }
 
     private static void write(ByteWriter out, Tally tally) {
-        out.i64(tally.open()).i64(tally.fine()).i64(tally.objected()).i64(tally.lost()).i64(tally.unable())
-                .i64(tally.unwell()).all(tally.able(), ApplicationCodec::write).all(tally.voices(), (to, it) -> to
+        out.i64(tally.open()).i64(tally.fine()).i64(tally.objected()).i64(tally.lost()).i64(tally.skipped())
+                .i64(tally.failingWithoutValues()).all(tally.readyBuilds(), ApplicationCodec::write)
+                .all(tally.results(), (to, it) -> to
                         .string(it.instance()).string(it.application()).u8(VOTES.indexOf(it.vote())).string(it.text()));
     }
 
@@ -241,7 +242,8 @@ public final class FrameCodec {
         return new Tally(in.natural(), in.natural(), in.natural(), in.natural(), in.natural(), in.natural(),
                 in.all(8, ApplicationCodec::build),
                 in.all(13,
-                        from -> new Voice(from.string(), from.string(), ApplicationCodec.constant(VOTES, from), from.string())),
+                        from -> new InstanceResult(from.string(), from.string(), ApplicationCodec.constant(VOTES, from),
+                                from.string())),
                 version < EXTENDED ? Collections.emptySortedMap() : uses(in));
     }
 

@@ -12,7 +12,7 @@ public sealed interface Question {
     /**
      * @param cluster of the state in which the write began. Its session belongs to this cluster: a member of another one can't
      *        recognize a copy, so it answers that the outcome is unknown
-     * @param command an encoded {@code state.Command}, in a session or with an idempotency key
+     * @param command an encoded {@code Command}, in a session or with an idempotency key
      * @param isCopy whether it was sent before: then it may have been made, and other applications are not asked again
      */
     record Write(ClusterId cluster, Bytes command, boolean isCopy) implements Question {
@@ -31,7 +31,8 @@ public sealed interface Question {
     }
 
     /**
-     * Could this build use new values? Only asked if it was announced by {@link Frame.Builds}, so earlier versions never get
+     * What does this build say about values, or about its schema? Only asked if it was announced by {@link Frame.Builds}, so
+     * earlier versions never get
      * this question.
      *
      * @param values as {@link Inquiry#values}

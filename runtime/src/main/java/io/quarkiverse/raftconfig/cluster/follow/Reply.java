@@ -15,7 +15,7 @@ public sealed interface Reply {
      * The write was applied.
      *
      * @param place of a state that shows it
-     * @param outcome an encoded {@code state.Outcome}
+     * @param outcome an encoded {@code Outcome}
      * @param verdicts of the applications that the member has asked
      */
     record Written(Place place, Bytes outcome, Verdicts verdicts) implements Reply {

@@ -12,43 +12,46 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
- * What the instances in a part of the tree say about a trial. It counts those that have been asked to use the new
- * values; during {@link Frame.Step#CALL}, those that could be asked.
+ * What the instances in a part of the tree say about a trial. The first four numbers count the instances that were asked to use
+ * the new values; during {@link Frame.Step#CALL}, those that could be asked.
  *
- * @param open have not answered yet
- * @param fine use the values, and have no problem
- * @param objected have a problem with them
- * @param lost have disappeared, or don't answer any more
- * @param unable can't judge, because they were not ready before
- * @param unwell don't use the values, and have a problem since the trial began: its cause is another one
- * @param able the builds of those that could be asked; the first ones, as in {@link Frame.Builds}
- * @param voices of some instances; those with a problem first
+ * @param open how many have not answered yet
+ * @param fine how many use the values, and have no problem
+ * @param objected how many have a problem with the values
+ * @param lost how many have disappeared, or no longer answer
+ * @param skipped how many can't try the values, because they were not ready before or have an earlier version. The HTTP API
+ *        calls them {@code unable}
+ * @param failingWithoutValues how many don't use the values, but have had a problem since the trial began: it has another cause
+ * @param readyBuilds the builds of the instances that could be asked; the first ones, as in {@link Frame.Builds}
+ * @param results of the first {@link #RESULTS_MAX} instances; those with a problem come first
  * @param uses what each build has done with the values. Instances of an earlier version don't report it
  */
-public record Tally(long open, long fine, long objected, long lost, long unable, long unwell, List<Build> able,
-        List<Voice> voices, SortedMap<Build, Use> uses) {
+public record Tally(long open, long fine, long objected, long lost, long skipped, long failingWithoutValues,
+        List<Build> readyBuilds,
+        List<InstanceResult> results, SortedMap<Build, Use> uses) {
 
     public static final Tally NOBODY = new Tally(0, 0, 0, 0, 0, 0, List.of(), List.of());
 
-    /** One instance that can't judge. */
-    public static final Tally UNABLE = new Tally(0, 0, 0, 0, 1, 0, List.of(), List.of());
+    /** One instance that can't try the values. */
+    public static final Tally SKIPPED = new Tally(0, 0, 0, 0, 1, 0, List.of(), List.of());
 
     /** One instance that has a problem without the values. */
-    public static final Tally UNWELL = new Tally(0, 0, 0, 0, 0, 1, List.of(), List.of());
+    public static final Tally FAILING_WITHOUT_VALUES = new Tally(0, 0, 0, 0, 0, 1, List.of(), List.of());
 
-    /** The most voices that a node passes on. */
-    static final int VOICES_MAX = 16;
+    /** The most results that a node passes on. */
+    static final int RESULTS_MAX = 16;
 
     public Tally {
-        able = able.stream().sorted().distinct().limit(Build.ANNOUNCED_MAX).toList();
-        voices = voices.stream().sorted(Comparator.comparing(Voice::vote)).limit(VOICES_MAX).toList();
+        readyBuilds = readyBuilds.stream().sorted().distinct().limit(Build.ANNOUNCED_MAX).toList();
+        results = results.stream().sorted(Comparator.comparing(InstanceResult::vote)).limit(RESULTS_MAX).toList();
         uses = Collections.unmodifiableSortedMap(new TreeMap<>(uses));
     }
 
     /** Without {@link #uses}. */
-    public Tally(long open, long fine, long objected, long lost, long unable, long unwell, List<Build> able,
-            List<Voice> voices) {
-        this(open, fine, objected, lost, unable, unwell, able, voices, Collections.emptySortedMap());
+    public Tally(long open, long fine, long objected, long lost, long skipped, long failingWithoutValues,
+            List<Build> readyBuilds,
+            List<InstanceResult> results) {
+        this(open, fine, objected, lost, skipped, failingWithoutValues, readyBuilds, results, Collections.emptySortedMap());
     }
 
     /** In the order in which they matter. */
@@ -70,14 +73,16 @@ public record Tally(long open, long fine, long objected, long lost, long unable,
     }
 
     /**
+     * What one instance says about the values.
+     *
      * @param instance the name of its node
-     * @param text why it objects, or what has judged; contains no value of a property
+     * @param text why it objects, or what it has checked; contains no value of a property
      */
-    public record Voice(String instance, String application, Vote vote, String text) {
+    public record InstanceResult(String instance, String application, Vote vote, String text) {
 
         private static final int TEXT_MAX = 500;
 
-        public Voice {
+        public InstanceResult {
             text = text.substring(0, Math.min(text.length(), TEXT_MAX));
         }
 
@@ -89,10 +94,10 @@ public record Tally(long open, long fine, long objected, long lost, long unable,
     }
 
     /** One instance, which could be asked. */
-    public static Tally of(Build build, Voice voice) {
-        Vote vote = voice.vote();
+    public static Tally of(Build build, InstanceResult result) {
+        Vote vote = result.vote();
         return new Tally(vote == Vote.OPEN ? 1 : 0, vote == Vote.FINE ? 1 : 0, vote == Vote.OBJECTED ? 1 : 0,
-                vote == Vote.LOST ? 1 : 0, 0, 0, List.of(build), List.of(voice));
+                vote == Vote.LOST ? 1 : 0, 0, 0, List.of(build), List.of(result));
     }
 
     public static Tally open(long count) {
@@ -114,9 +119,9 @@ public record Tally(long open, long fine, long objected, long lost, long unable,
         parts.forEach(part -> part.uses
                 .forEach((build, use) -> uses.merge(build, use, (one, two) -> one.compareTo(two) > 0 ? one : two)));
         return new Tally(sum(parts, it -> it.open), sum(parts, it -> it.fine), sum(parts, it -> it.objected),
-                sum(parts, it -> it.lost), sum(parts, it -> it.unable), sum(parts, it -> it.unwell),
-                parts.stream().flatMap(it -> it.able.stream()).toList(),
-                parts.stream().flatMap(it -> it.voices.stream()).toList(), uses);
+                sum(parts, it -> it.lost), sum(parts, it -> it.skipped), sum(parts, it -> it.failingWithoutValues),
+                parts.stream().flatMap(it -> it.readyBuilds.stream()).toList(),
+                parts.stream().flatMap(it -> it.results.stream()).toList(), uses);
     }
 
     private static long sum(List<Tally> parts, ToLongFunction<Tally> count) {
@@ -130,8 +135,9 @@ public record Tally(long open, long fine, long objected, long lost, long unable,
 
     /** The same after these instances have disappeared. */
     public Tally lost(String reason) {
-        return new Tally(0, 0, objected, open + fine + lost, 0, 0, List.of(), voices.stream()
-                .map(it -> it.vote() == Vote.OBJECTED ? it : new Voice(it.instance(), it.application(), Vote.LOST, reason))
+        return new Tally(0, 0, objected, open + fine + lost, 0, 0, List.of(), results.stream()
+                .map(it -> it.vote() == Vote.OBJECTED ? it
+                        : new InstanceResult(it.instance(), it.application(), Vote.LOST, reason))
                 .toList());
     }
 }

@@ -1,6 +1,6 @@
 /**
- * How applications follow a cluster without being members: the algorithm, as a function of time and input. Bytes, connections,
- * clocks and threads belong to its host, and {@code ArchitectureTest} keeps them out.
+ * How applications follow a cluster without being members: the algorithm, as a function of time and input. Connections, clocks
+ * and threads belong to its host, and {@code ArchitectureTest} keeps them out.
  *
  * <pre>
  *      members            each has a {@link Serving}, with the state that it has applied

@@ -74,7 +74,7 @@ public interface Cluster {
     CompletionStage<NodeStatus> confirmedStatus(long timeoutMillis);
 
     /**
-     * Waits until {@code revision} is visible on all members that are connected, and their applications have followed.
+     * Waits until {@code revision} is visible on all members that are connected, and their applications have the new values.
      *
      * @return for each member that was done before the timeout, what its application has rejected
      */

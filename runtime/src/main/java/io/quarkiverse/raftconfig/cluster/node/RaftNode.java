@@ -311,7 +311,7 @@ public final class RaftNode implements Node, Cluster {
     public void runs(Application application) {
         participant.runs(application);
         applications.runs(application);
-        requests.members().followWith(application::catchUpWith);
+        requests.members().catchUpWith(application::catchUpWith);
     }
 
     @Override

@@ -8,7 +8,9 @@
  * <li>{@code request} brings requests to the leader, and answers them there;
  * <li>{@code membership} founds a cluster, connects to its members, and adds and removes them;
  * <li>{@code snapshot} takes, sends and receives snapshots, and compares the states of the members;
- * <li>{@code trial} asks the applications on all nodes about new values, and carries out trials.
+ * <li>{@code trial} carries out trials;
+ * <li>{@code feed} serves followers, and has the node of a follower;
+ * <li>{@code call} calls a node from the threads of the application.
  * </ul>
  * {@code NodeLifecycle} puts them together.
  */

@@ -19,7 +19,7 @@ public sealed interface PeerRequest {
      * A write, to the leader.
      *
      * @param timeoutMillis after which the outcome is unknown
-     * @param command an encoded {@code state.Command}; the leader adds its time
+     * @param command an encoded {@code Command}; the leader adds its time
      * @param trace the span of the write on the node that forwards it; null if it is in no trace, and for a leader that reads
      *        only levels before {@link FeatureLevel#TRACED_WRITES}
      */
@@ -27,7 +27,7 @@ public sealed interface PeerRequest {
     }
 
     /**
-     * A change of the cluster, which only the leader can make; every member brings it there.
+     * A change of the cluster, which only the leader can make. Any member accepts it from a caller, and sends it to the leader.
      *
      * @param <R> the response to a change that is made
      */
@@ -108,7 +108,8 @@ public sealed interface PeerRequest {
      *
      * @param agreedIndex an earlier index at which a majority had the same state; 0 for none
      * @param agreedHash of that state
-     * @param logMillis the present time of the log, which a node that was restarted does not know; 0 if the leader is one
+     * @param logMillis the present time of the log, which a node that was restarted does not know; 0 if the leader does not
+     *        know it either
      */
     record CompareState(long timeoutMillis, long index, long agreedIndex, long agreedHash,
             long logMillis) implements PeerRequest {
@@ -123,8 +124,8 @@ public sealed interface PeerRequest {
     }
 
     /**
-     * Asks a member to answer when it shows this revision, and its application has followed. Earlier versions don't wait for
-     * the application.
+     * Asks a member to answer when it shows this revision, and its application has the new values. Answered by
+     * {@link PeerResponse.Done} or {@link PeerResponse.Rejected}. Earlier versions don't wait for the application.
      */
     record AwaitRevision(long timeoutMillis, long revision) implements PeerRequest {
     }
@@ -137,12 +138,14 @@ public sealed interface PeerRequest {
     }
 
     /**
-     * A question to the application on a member, which answers as its HTTP API would: {@link PeerResponse.FromApplication}.
+     * A request to the HTTP API of another member, answered by {@link PeerResponse.FromApplication}. Questions about the values
+     * of a write are frames instead: see {@link OfFollowers}.
      */
     sealed interface ToApplication extends PeerRequest {
         long timeoutMillis();
     }
 
+    /** Asks a member for its status, as {@code GET /status} shows it. */
     record Status(long timeoutMillis) implements ToApplication {
     }
 
@@ -163,9 +166,10 @@ public sealed interface PeerRequest {
     }
 
     /**
-     * A message that nodes and their followers exchange, to another member; answered by {@link PeerResponse.OfFollowers}.
+     * A frame of the followers' protocol, to another member; answered by {@link PeerResponse.OfFollowers}. The member answers
+     * for its own application and for its followers.
      *
-     * @param message an encoded {@code follow.Frame.Ask} or {@code Builds}
+     * @param message an encoded {@code cluster.follow.Frame}: {@code Ask}, {@code Builds}, {@code Census} or {@code Try}
      */
     record OfFollowers(Bytes message) implements PeerRequest {
         @Override

@@ -12,7 +12,7 @@ public sealed interface PeerResponse {
      * The proposal was committed and applied.
      *
      * @param index of its entry
-     * @param outcome an encoded {@code state.Outcome}
+     * @param outcome an encoded {@code Outcome}
      */
     record ProposalApplied(long index, Bytes outcome) implements PeerResponse {
     }
@@ -32,7 +32,12 @@ public sealed interface PeerResponse {
     record FromApplication(Bytes json) implements PeerResponse {
     }
 
-    /** @param message an encoded {@code follow.Frame.Answer}; to {@code Builds}, the same message */
+    /**
+     * The answer to a {@link PeerRequest.OfFollowers}.
+     *
+     * @param message an encoded {@code cluster.follow.Frame}: {@code Answer} to {@code Ask}, {@code Tried} to {@code Try}, the
+     *        member's {@code Census} to an empty one, and the same message to {@code Builds}
+     */
     record OfFollowers(Bytes message) implements PeerResponse {
     }
 

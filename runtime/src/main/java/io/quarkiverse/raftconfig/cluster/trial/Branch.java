@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.Tally;
-import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
 import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 
@@ -146,7 +146,8 @@ final class Branch {
         }
         for (Build build : missing) {
             parts.add(Tally.of(build,
-                    new Voice("", build.application(), Vote.LOST, "has no instance any more that could try the values")));
+                    new InstanceResult("", build.application(), Vote.LOST,
+                            "has no instance any more that could try the values")));
         }
         return new Frame.Tried(trial(), step, Tally.sum(parts));
     }

@@ -11,8 +11,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.Tally;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Use;
-import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
@@ -93,10 +93,10 @@ public final class Conductor {
         NOBODY
     }
 
-    /** @param voices those that matter for the reason, or of all */
-    public record Verdict(Reason reason, List<Voice> voices) {
+    /** @param results those that matter for the reason, or of all */
+    public record Verdict(Reason reason, List<InstanceResult> results) {
         public Verdict {
-            voices = List.copyOf(voices);
+            results = List.copyOf(results);
         }
 
         /** Whether the values can be written. */
@@ -104,9 +104,9 @@ public final class Conductor {
             return reason == Reason.AGREED || reason == Reason.UNDECLARED;
         }
 
-        /** For people: why it is so. */
+        /** The reason, for people. */
         public String why() {
-            String all = voices.stream().map(Voice::shown).collect(Collectors.joining("; "));
+            String all = results.stream().map(InstanceResult::shown).collect(Collectors.joining("; "));
             return switch (reason) {
                 case AGREED -> "all instances are fine";
                 case UNDECLARED -> "no application declares the properties";
@@ -147,7 +147,7 @@ public final class Conductor {
     }
 
     /**
-     * The next sign for all nodes. Until the values are written, it goes on after they have agreed.
+     * The next frame for all nodes. After they have agreed, the frames continue until the values are written.
      *
      * @param tally of all nodes, as of now
      */
@@ -172,7 +172,7 @@ public final class Conductor {
     private @Nullable Verdict decide(long now, Tally tally) {
         if (now - lastMillis > limits.trialSilenceMillis()) {
             return new Verdict(Reason.LOST,
-                    List.of(new Voice("", "", Vote.LOST, "the node that conducts the trial was paused")));
+                    List.of(new InstanceResult("", "", Vote.LOST, "the node that conducts the trial was paused")));
         } else if (!hasCalled) {
             hasCalled = true;
             return null;
@@ -184,21 +184,21 @@ public final class Conductor {
         if (tally.objected() > 0) {
             return because(Reason.BUSY, tally, Vote.OBJECTED);
         } else if (tally.open() == 0 && isUndeclared(tally)) {
-            builds = tally.able();
+            builds = tally.readyBuilds();
             return new Verdict(Reason.UNDECLARED, List.of());
         } else if (now < stepEndsAtMillis - (tally.open() > 0 ? 0 : limits.trialCallMillis() - CALL_MILLIS_MIN)) {
             return null;
         } else if (tally.fine() == 0) {
             return new Verdict(Reason.NOBODY, List.of());
         }
-        builds = tally.able();
+        builds = tally.readyBuilds();
         ready = tally.fine();
         begin(now, Step.ONE, 60);
         return null;
     }
 
     private static boolean isUndeclared(Tally tally) {
-        return !tally.able().isEmpty() && tally.uses().keySet().containsAll(tally.able())
+        return !tally.readyBuilds().isEmpty() && tally.uses().keySet().containsAll(tally.readyBuilds())
                 && tally.uses().values().stream().allMatch(Use.UNDECLARED::equals);
     }
 
@@ -213,7 +213,7 @@ public final class Conductor {
         } else if (!acceptsUnjudged && isUnjudged(tally)) {
             return unjudged(tally);
         } else if (step == Step.ALL) {
-            return new Verdict(Reason.AGREED, tally.voices());
+            return new Verdict(Reason.AGREED, tally.results());
         }
         boolean areMany = ready > FEW;
         boolean isNextSome = step == Step.ONE && areMany;
@@ -231,7 +231,7 @@ public final class Conductor {
         Set<String> idle = tally.uses().entrySet().stream().filter(it -> it.getValue() == Use.IDLE)
                 .map(it -> it.getKey().application()).collect(Collectors.toSet());
         return new Verdict(Reason.UNJUDGED,
-                tally.voices().stream().filter(it -> idle.isEmpty() || idle.contains(it.application())).toList());
+                tally.results().stream().filter(it -> idle.isEmpty() || idle.contains(it.application())).toList());
     }
 
     /** A problem that those without the values have too has another cause. */
@@ -241,7 +241,7 @@ public final class Conductor {
         if (others > 0 && now - objectedAtMillis < COMPARE_MILLIS) {
             return null;
         }
-        boolean isEverywhere = others > 0 && 2 * tally.unwell() >= others;
+        boolean isEverywhere = others > 0 && 2 * tally.failingWithoutValues() >= others;
         return because(isEverywhere ? Reason.NOT_COMPARABLE : Reason.OBJECTED, tally, Vote.OBJECTED);
     }
 
@@ -252,6 +252,6 @@ public final class Conductor {
     }
 
     private static Verdict because(Reason reason, Tally tally, Vote vote) {
-        return new Verdict(reason, tally.voices().stream().filter(it -> it.vote() == vote).toList());
+        return new Verdict(reason, tally.results().stream().filter(it -> it.vote() == vote).toList());
     }
 }

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
  * The result of one health check that an application runs on itself.
  *
  * @param beganAtMillis when it began: it says nothing about values that came later
- * @param problem null if the application is well; contains no value of a property
- * @param by what has judged
+ * @param problem null if the application is healthy; contains no value of a property
+ * @param by what was checked, for people
  * @param hasSeenWork as {@link Judge#hasSeenWork}
  */
 public record HealthSample(long beganAtMillis, @Nullable String problem, String by, boolean hasSeenWork) {

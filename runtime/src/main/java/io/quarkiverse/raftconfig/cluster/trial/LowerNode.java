@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.Tally;
-import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
 
 /** A node below this one in a trial, with all nodes below it. Once it is lost, it stays lost. */
@@ -46,7 +46,7 @@ final class LowerNode {
     }
 
     boolean isAble(Build build) {
-        return !isLost && last != null && last.tally().able().contains(build);
+        return !isLost && last != null && last.tally().readyBuilds().contains(build);
     }
 
     /** What it gets next; null if it is lost. */
@@ -73,7 +73,7 @@ final class LowerNode {
         Frame.Tried tried = last;
         if (tried == null) {
             // A node that does not answer in time is of an earlier version. It never gets the values.
-            return isLost ? Tally.NOBODY : now - askedAtMillis <= limits.trialAnswerMillis() ? Tally.open(1) : Tally.UNABLE;
+            return isLost ? Tally.NOBODY : now - askedAtMillis <= limits.trialAnswerMillis() ? Tally.open(1) : Tally.SKIPPED;
         } else if (isLost) {
             return hasValues ? lost(tried, step) : Tally.NOBODY;
         } else if (tried.step() == step) {
@@ -88,6 +88,6 @@ final class LowerNode {
         }
         long asked = step == Step.ONE ? one.size() : step == Step.ALL ? instances : Math.min(1, instances);
         return new Tally(0, 0, 0, asked, 0, 0, List.of(),
-                one.stream().map(it -> new Voice("", it.application(), Vote.LOST, LOST)).toList());
+                one.stream().map(it -> new InstanceResult("", it.application(), Vote.LOST, LOST)).toList());
     }
 }

@@ -15,13 +15,13 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.Tally;
-import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
 import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 
 /** What one node does in trials, of which it knows one at a time. Not thread-safe. */
 public final class Participant {
-    /** More than can still be on their way. */
+    /** More trials than can still have frames in flight. */
     private static final int ENDED_MAX = 100;
 
     private final LocalInstance self;
@@ -48,7 +48,7 @@ public final class Participant {
     }
 
     /**
-     * What to do after a sign from above.
+     * What to do after a frame from the parent node.
      *
      * @param answer for the node above
      * @param send by connection to a node below
@@ -57,7 +57,7 @@ public final class Participant {
     }
 
     /**
-     * Handles a sign from above, or from the {@link Conductor} on this node.
+     * Handles a frame from the parent node, or from the {@link Conductor} on this node.
      *
      * @param below the connections to all nodes below, in the order in which they are to be asked. A number is never used again
      */
@@ -73,7 +73,7 @@ public final class Participant {
             below.forEach(link -> all.put(link, request));
             return new Reaction(new Frame.Tried(request.trial(), Step.OVER, Tally.NOBODY), all);
         } else if (ended.contains(request.trial())) {
-            return only(request, Tally.UNABLE);
+            return only(request, Tally.SKIPPED);
         } else if (branch != null && branch.trial() != request.trial()) {
             return only(request, busy());
         } else if (branch == null) {
@@ -86,7 +86,7 @@ public final class Participant {
 
     private Tally busy() {
         return Tally.of(self.build(),
-                new Voice(self.node(), self.build().application(), Vote.OBJECTED, "tries other values at present"));
+                new InstanceResult(self.node(), self.build().application(), Vote.OBJECTED, "tries other values at present"));
     }
 
     private static Reaction only(Frame.Try request, Tally tally) {
@@ -110,14 +110,14 @@ public final class Participant {
         }
     }
 
-    /** The application of this node has looked at itself. */
+    /** The application of this node has checked its health. */
     public void onSample(long now, HealthSample sample) {
         if (present != null) {
             present.sampled(now, sample);
         }
     }
 
-    /** To be called twice a second during a trial: ends it if there is no sign from above any more. */
+    /** To be called twice a second during a trial: ends it if the parent node is silent. */
     public void timePassed(long now) {
         Branch branch = present;
         if (branch != null && branch.isOver(now)) {
@@ -126,7 +126,7 @@ public final class Participant {
         }
     }
 
-    /** Whether there is a trial, so that the application has to look at itself. */
+    /** Whether there is a trial, so that the application has to check its health. */
     public boolean isInTrial() {
         return present != null;
     }

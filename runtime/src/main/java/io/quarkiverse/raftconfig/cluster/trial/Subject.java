@@ -4,11 +4,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.follow.Tally;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Use;
-import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
 
-/** The application of this node in one trial. It tries the values only if it was well before. */
+/** The application of this node in one trial. It tries the values only if it was healthy before. */
 final class Subject {
 
     private final LocalInstance self;
@@ -64,7 +64,7 @@ final class Subject {
 
     /** Whether it has a problem since then, without the values. */
     Tally withoutValues() {
-        return wasReady && !isReady() ? Tally.UNWELL : Tally.NOBODY;
+        return wasReady && !isReady() ? Tally.FAILING_WITHOUT_VALUES : Tally.NOBODY;
     }
 
     /** Before the trial: whether it could try the values. */
@@ -72,7 +72,7 @@ final class Subject {
         if (last == null) {
             return Tally.open(1);
         }
-        return withUse(isReady() ? Tally.of(self.build(), voice(Vote.FINE, last.by())) : Tally.UNABLE);
+        return withUse(isReady() ? Tally.of(self.build(), result(Vote.FINE, last.by())) : Tally.SKIPPED);
     }
 
     private Tally withUse(Tally tally) {
@@ -81,17 +81,17 @@ final class Subject {
 
     Tally opinion(long now) {
         if (!isTrying) {
-            return Tally.UNABLE.and(withoutValues());
+            return Tally.SKIPPED.and(withoutValues());
         } else if (objection != null) {
-            return withUse(Tally.of(self.build(), voice(Vote.OBJECTED, objection)));
+            return withUse(Tally.of(self.build(), result(Vote.OBJECTED, objection)));
         }
         HealthSample sample = last;
         boolean isFine = sample != null && sample.problem() == null && sample.beganAtMillis() >= triesSinceMillis
                 && now - sampledAtMillis <= limits.sampleAgeMillis();
-        return withUse(Tally.of(self.build(), voice(isFine ? Vote.FINE : Vote.OPEN, sample == null ? "" : sample.by())));
+        return withUse(Tally.of(self.build(), result(isFine ? Vote.FINE : Vote.OPEN, sample == null ? "" : sample.by())));
     }
 
-    private Voice voice(Vote vote, String text) {
-        return new Voice(self.node(), self.build().application(), vote, text);
+    private InstanceResult result(Vote vote, String text) {
+        return new InstanceResult(self.node(), self.build().application(), vote, text);
     }
 }

@@ -36,7 +36,7 @@ final class ApiConversion {
         return all(comparison.success(), options).comparing(compares, changes(comparison.failure()));
     }
 
-    /** Without changes: they follow from the state. */
+    /** Without changes: they are computed from the state. */
     static Transaction rollback(long toRevision, WriteOptions options) {
         if (options.trial() != null) {
             throw new IllegalArgumentException("a rollback has no trial: the values were in use before");

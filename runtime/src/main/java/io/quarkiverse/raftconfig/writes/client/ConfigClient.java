@@ -113,7 +113,7 @@ public final class ConfigClient {
     }
 
     /**
-     * Waits until this node has applied {@code revision}, and its application has followed.
+     * Waits until this node has applied {@code revision}, and its application has the new values.
      *
      * @return the places that have rejected its values; empty if the timeout has expired, or the node stops
      */
@@ -125,7 +125,7 @@ public final class ConfigClient {
                         .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS));
     }
 
-    /** False if the application can't follow while this thread waits. */
+    /** False if the application can't get new values while this thread waits. */
     boolean mayAwaitApplication() {
         return !application.needsThisThread();
     }

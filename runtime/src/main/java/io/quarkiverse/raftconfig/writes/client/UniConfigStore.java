@@ -90,7 +90,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
         Transaction rollback = ApiConversion.rollback(toRevision, options);
         Uni<Long> made = client.by(options).flatMap(by -> client.write(write(Write.Kind.ROLLBACK, rollback.named(by), options)
                 .about(new Target.EarlierRevision(toRevision, prefix)))).map(written -> written.rollback().revision());
-        return followed(made, Long::longValue, options);
+        return awaitingBeans(made, Long::longValue, options);
     }
 
     private Uni<Outcome.Applied> write(Transaction transaction, WriteOptions options) {
@@ -98,18 +98,18 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
                 .flatMap(by -> client.write(write(Write.Kind.CHANGE, transaction.named(by), options)
                         .scheduled(Schedule.of(options.at(), options.until()))
                         .tried(trial != null ? trial : TrialBeforeWrite.of(options))));
-        return followed(made.map(written -> clear(written.applied())), Outcome.Applied::revision, options);
+        return awaitingBeans(made.map(written -> clear(written.applied())), Outcome.Applied::revision, options);
     }
 
     /** See {@link WriteOptions#awaitingBeans}. */
-    private <T> Uni<T> followed(Uni<T> write, ToLongFunction<T> revision, WriteOptions options) {
+    private <T> Uni<T> awaitingBeans(Uni<T> write, ToLongFunction<T> revision, WriteOptions options) {
         return !options.awaitsBeans() ? write
                 : Uni.createFrom().deferred(() -> !client.mayAwaitApplication() ? write
-                        : write.call(result -> requireFollowed(revision.applyAsLong(result),
+                        : write.call(result -> requireNewValues(revision.applyAsLong(result),
                                 client.limits().request(options.timeout()))));
     }
 
-    private Uni<?> requireFollowed(long revision, Duration timeout) {
+    private Uni<?> requireNewValues(long revision, Duration timeout) {
         return client.awaitApplication(revision, timeout).invoke(answer -> {
             String made = "revision " + revision + " was written, but ";
             List<RejectedValues> rejected = answer

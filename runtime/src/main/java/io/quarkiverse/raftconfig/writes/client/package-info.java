@@ -1,6 +1,6 @@
 /**
  * The stores of the Java API, and the reads and watches of both APIs. Start reading at {@link ConfigClient}, which passes
- * writes to the package {@code write}.
+ * writes to {@code writes.Writer}.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.writes.client;

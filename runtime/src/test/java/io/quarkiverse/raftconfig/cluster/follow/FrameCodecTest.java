@@ -91,7 +91,7 @@ class FrameCodecTest {
         golden.put(new Frame.Try(8, Frame.Step.OVER, 0, List.of(), List.of(), null, null),
                 "00 01 0a 0000001a 0000000000000008 04 0000000000000000 00000000 00000000 00");
         golden.put(new Frame.Tried(8, Frame.Step.ALL, new Tally(1, 2, 3, 4, 5, 6, List.of(new Build("a", "bc")),
-                List.of(new Tally.Voice("n", "a", Tally.Vote.LOST, "x")))),
+                List.of(new Tally.InstanceResult("n", "a", Tally.Vote.LOST, "x")))),
                 "00 01 0b 0000005c 0000000000000008 03 0000000000000001 0000000000000002 0000000000000003 0000000000000004 "
                         + "0000000000000005 0000000000000006 00000001 00000001 61 00000002 6263 00000001 00000001 6e 00000001 61 01 00000001 78");
         // In version 2 also what the trial is about, and what the builds have done with the values.

@@ -28,11 +28,11 @@ public final class Insides {
      * @param answers of the core that are awaited
      * @param readsInCore that the core has accepted and not answered: it does not know which are still awaited
      * @param proposed commands that go into the log at the end of the turn
-     * @param follows whether the log has entries whose outcome is not known yet
+     * @param awaitsOutcome whether the log has entries whose outcome is not known yet
      * @param claimsForNothing whether room in the store is claimed for none of them
      */
     private record Backlog(int calls, int readsForgotten, int requests, int answers, int readsInCore, int proposed,
-            boolean follows, boolean claimsForNothing) {
+            boolean awaitsOutcome, boolean claimsForNothing) {
     }
 
     private static Backlog backlog(RaftNode node) {
@@ -40,7 +40,7 @@ public final class Insides {
         CoreHost host = node.lifecycle().parts.host();
         Appender appender = node.lifecycle().parts.appender();
         return new Backlog(requests.openCalls(), requests.forgottenReads(), requests.openAsLeader(), host.awaitedAnswers(),
-                host.core().pendingReads(), appender.proposed(), appender.follows(host.core().lastLog().index()),
+                host.core().pendingReads(), appender.proposed(), appender.awaitsOutcomeUpTo(host.core().lastLog().index()),
                 appender.claimsForNothing());
     }
 
@@ -81,6 +81,6 @@ public final class Insides {
     public static boolean areEmpty(RaftNode node) {
         Backlog backlog = backlog(node);
         return backlog.calls() == 0 && backlog.requests() == 0 && backlog.answers() == 0 && backlog.proposed() == 0
-                && !backlog.follows();
+                && !backlog.awaitsOutcome();
     }
 }

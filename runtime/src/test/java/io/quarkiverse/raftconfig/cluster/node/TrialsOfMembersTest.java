@@ -70,7 +70,7 @@ class TrialsOfMembersTest {
         Verdict verdict = cluster.get(conduct(conductor).verdict());
 
         assertThat(verdict.reason()).isEqualTo(Reason.OBJECTED);
-        assertThat(verdict.voices()).singleElement().satisfies(it -> {
+        assertThat(verdict.results()).singleElement().satisfies(it -> {
             assertThat(it.application()).isEqualTo("shop");
             assertThat(it.text()).isEqualTo("fails requests");
         });

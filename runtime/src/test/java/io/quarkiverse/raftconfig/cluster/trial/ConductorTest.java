@@ -13,8 +13,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.Tally;
+import io.quarkiverse.raftconfig.cluster.follow.Tally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Use;
-import io.quarkiverse.raftconfig.cluster.follow.Tally.Voice;
 import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
 import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -103,7 +103,7 @@ class ConductorTest {
         play(conductor, CALL_MILLIS, all(3, SHOP, Vote.FINE));
 
         // when one of the two others gets a problem without the values
-        play(conductor, 2_000, one(Vote.OBJECTED).and(Tally.UNWELL));
+        play(conductor, 2_000, one(Vote.OBJECTED).and(Tally.FAILING_WITHOUT_VALUES));
 
         // then the trial can't judge the values
         assertThat(reason(conductor)).isEqualTo(Reason.NOT_COMPARABLE);
@@ -150,7 +150,7 @@ class ConductorTest {
     void valuesWithWhichAnApplicationDidNothingAreNotWritten() {
         // given a shop without customers, and an application that takes orders
         play(conductor, CALL_MILLIS, all(3, SHOP, Vote.FINE).and(all(2, ORDERS, Vote.FINE)));
-        Tally idle = Tally.of(SHOP, new Voice("a", "shop", Vote.FINE, "0 HTTP requests")).using(SHOP, Use.IDLE);
+        Tally idle = Tally.of(SHOP, new InstanceResult("a", "shop", Vote.FINE, "0 HTTP requests")).using(SHOP, Use.IDLE);
 
         // when one of each has used the values, then the others don't even get them
         assertThat(play(conductor, ONE_MILLIS, idle.and(all(1, ORDERS, Vote.FINE))).step()).isEqualTo(Step.ONE);
@@ -175,7 +175,7 @@ class ConductorTest {
     void theCallerCanAcceptThatNobodyJudges() {
         // given a trial of a value for a nightly job
         Conductor accepting = conductor(true);
-        Tally idle = Tally.of(SHOP, new Voice("a", "shop", Vote.FINE, "")).using(SHOP, Use.IDLE);
+        Tally idle = Tally.of(SHOP, new InstanceResult("a", "shop", Vote.FINE, "")).using(SHOP, Use.IDLE);
 
         // when the instances have nothing to do, then it can be written all the same
         play(accepting, CALL_MILLIS + TRIAL_MILLIS, idle);
@@ -185,7 +185,7 @@ class ConductorTest {
     @Test
     void anInstanceOfAnEarlierVersionCanNotJudgeAlone() {
         // given an instance that does not say what it has done
-        Tally silent = Tally.of(SHOP, new Voice("a", "shop", Vote.FINE, "HTTP requests"));
+        Tally silent = Tally.of(SHOP, new InstanceResult("a", "shop", Vote.FINE, "HTTP requests"));
         play(conductor, CALL_MILLIS, silent);
 
         // when it is fine, then all use the values, because another instance may say more
@@ -199,7 +199,7 @@ class ConductorTest {
     @Test
     void aPropertyThatNobodyDeclaresNeedsNoTrial() {
         // given an application that declares the property, and one that does not
-        Tally unused = Tally.of(SHOP, voice("a", SHOP, Vote.FINE)).using(SHOP, Use.UNDECLARED);
+        Tally unused = Tally.of(SHOP, result("a", SHOP, Vote.FINE)).using(SHOP, Use.UNDECLARED);
         play(conductor, Conductor.BEAT_MILLIS, unused.and(all(1, ORDERS, Vote.FINE)));
         assertThat(conductor.verdict()).isNull();
 
@@ -210,7 +210,7 @@ class ConductorTest {
 
     @Test
     void withoutAnInstanceThatIsReadyThereIsNoTrial() {
-        play(conductor, CALL_MILLIS, Tally.UNABLE);
+        play(conductor, CALL_MILLIS, Tally.SKIPPED);
         assertThat(reason(conductor)).isEqualTo(Reason.NOBODY);
     }
 
@@ -271,12 +271,12 @@ class ConductorTest {
     private static Tally all(int count, Build build, Vote vote) {
         Tally all = Tally.NOBODY;
         for (int i = 0; i < count; i++) {
-            all = all.and(Tally.of(build, voice(String.valueOf((char) ('a' + i)), build, vote)).using(build, Use.AT_WORK));
+            all = all.and(Tally.of(build, result(String.valueOf((char) ('a' + i)), build, vote)).using(build, Use.AT_WORK));
         }
         return all;
     }
 
-    private static Voice voice(String instance, Build build, Vote vote) {
-        return new Voice(instance, build.application(), vote, vote == Vote.OBJECTED ? "fails requests" : "test");
+    private static InstanceResult result(String instance, Build build, Vote vote) {
+        return new InstanceResult(instance, build.application(), vote, vote == Vote.OBJECTED ? "fails requests" : "test");
     }
 }

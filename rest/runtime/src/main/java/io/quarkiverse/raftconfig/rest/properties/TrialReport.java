@@ -89,10 +89,11 @@ public final class TrialReport {
     private static ObjectNode view(ConductedTrial.Progress now) {
         ObjectNode view = Json.object().put("step", now.step().name().toLowerCase(Locale.ROOT))
                 .put("open", now.tally().open()).put("fine", now.tally().fine()).put("objected", now.tally().objected())
-                .put("lost", now.tally().lost()).put("unable", now.tally().unable());
+                .put("lost", now.tally().lost()).put("unable", now.tally().skipped());
         var instances = view.putArray("instances");
-        now.tally().voices().forEach(it -> instances.addObject().put("node", it.instance()).put("application", it.application())
-                .put("state", it.vote().name().toLowerCase(Locale.ROOT)).put("text", it.text()));
+        now.tally().results()
+                .forEach(it -> instances.addObject().put("node", it.instance()).put("application", it.application())
+                        .put("state", it.vote().name().toLowerCase(Locale.ROOT)).put("text", it.text()));
         return view;
     }
 

@@ -182,12 +182,12 @@ public final class Appender {
         return open.size();
     }
 
-    /** Whether entries are followed up to {@code index}; beyond the end of the log there may be some that were replaced. */
-    public boolean follows(long index) {
+    /** Whether an entry up to {@code index} has no outcome yet. Entries beyond the end of the log may have been replaced. */
+    public boolean awaitsOutcomeUpTo(long index) {
         return !appended.isEmpty() && appended.firstKey().index() <= index;
     }
 
-    /** Whether room is claimed though nothing is followed; it should not be. */
+    /** Whether room is claimed though no entry awaits its outcome; it should not be. */
     public boolean claimsForNothing() {
         return appended.isEmpty() && proposed.isEmpty() && !capacity.isUnclaimed();
     }

@@ -48,7 +48,8 @@ public final class MemberQuestions extends NodePart {
     }
 
     /**
-     * Asks each member once, and it answers when it shows {@code revision} and its application has followed. Waits for all
+     * Asks each member once, and it answers when it shows {@code revision} and its application has the new values. Waits for
+     * all
      * members that are connected.
      *
      * @param deadlineMillis on the clock of {@link Loop#nowMillis}
@@ -84,16 +85,16 @@ public final class MemberQuestions extends NodePart {
     }
 
     private CompletionStage<PeerResponse> awaitApplication(long revision, long deadlineMillis) {
-        CompletableFuture<List<RejectedValues>> followed = catchUp.apply(revision);
-        if (!followed.isDone()) {
-            var unused = followed
+        CompletableFuture<List<RejectedValues>> caughtUp = catchUp.apply(revision);
+        if (!caughtUp.isDone()) {
+            var unused = caughtUp
                     .whenComplete((places, failure) -> Loop.unlessStopped(() -> loop.execute(waits::checkConditions)));
         }
-        return waits.until(followed::isDone, deadlineMillis).thenApply(reason -> {
-            if (reason != null || followed.isCompletedExceptionally()) {
+        return waits.until(caughtUp::isDone, deadlineMillis).thenApply(reason -> {
+            if (reason != null || caughtUp.isCompletedExceptionally()) {
                 return new PeerResponse.Failed(RequestFailure.NO_LEADER, "the application did not follow the revision in time");
             }
-            List<RejectedValues> places = followed.join().stream().map(it -> new RejectedValues(it.place(), it.reason(),
+            List<RejectedValues> places = caughtUp.join().stream().map(it -> new RejectedValues(it.place(), it.reason(),
                     it.names().stream().limit(REJECTED_NAMES_MAX).toList())).toList();
             return places.isEmpty() ? new PeerResponse.Done() : new PeerResponse.Rejected(places);
         });
@@ -104,7 +105,7 @@ public final class MemberQuestions extends NodePart {
      *
      * @param catchUp brings the application to a revision, and returns what it has rejected; must not block
      */
-    public void followWith(LongFunction<CompletableFuture<List<RejectedValues>>> catchUp) {
+    public void catchUpWith(LongFunction<CompletableFuture<List<RejectedValues>>> catchUp) {
         this.catchUp = catchUp;
     }
 
@@ -132,7 +133,7 @@ public final class MemberQuestions extends NodePart {
     }
 
     /**
-     * Lets other members ask about the followers of this one: see {@link PeerRequest.OfFollowers}. From any thread.
+     * Lets other members send frames to this one: see {@link PeerRequest.OfFollowers}. From any thread.
      *
      * @param followers gets the member that asks, and its message
      * @param onMembers gets the other members that are connected, whenever that changes

@@ -133,7 +133,7 @@ final class SnapshotTaker extends NodePart {
         return one.last().index() > other.last().index();
     }
 
-    /** The core has cut its log up to {@code to}: the log of the store follows. */
+    /** The core has cut its log up to {@code to}: the log of the store is cut next. */
     void cutTo(Position to) {
         coreBase = to;
         compact();

@@ -41,11 +41,11 @@ public final class ConductedTrial {
      *
      * @param about has the names of the properties, and says how long the trial takes
      * @param revision of the state to which the changes apply
-     * @param changes an encoded {@code state.Transaction}, with secrets as they are stored
+     * @param changes an encoded {@code Transaction}, with secrets as they are stored
      * @param leftOut the applications that are not asked
      * @param acceptsUnjudged whether the values can be written though the applications have done nothing with them
      * @param isOvertaken whether somebody has written one of the properties since
-     * @param progress gets every sign of the nodes; on the loop
+     * @param progress gets the tally of the nodes with each beat; on the loop
      */
     public record Values(Frame.About about, long revision, Bytes changes, List<String> leftOut, boolean acceptsUnjudged,
             BooleanSupplier isOvertaken, Consumer<Progress> progress) {

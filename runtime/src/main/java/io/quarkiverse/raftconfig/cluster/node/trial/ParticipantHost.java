@@ -54,7 +54,7 @@ public final class ParticipantHost {
         synchronized (this) {
             Participant present = participant;
             if (present == null) {
-                return new Frame.Tried(request.trial(), request.step(), Tally.UNABLE);
+                return new Frame.Tried(request.trial(), request.step(), Tally.SKIPPED);
             }
             long now = loop.nowMillis();
             reaction = present.onTry(now, request, below.links());
@@ -62,7 +62,7 @@ public final class ParticipantHost {
             if (request.step() == Step.OVER) {
                 notes.ended(request);
             }
-            follow(present, now);
+            carryOut(present, now);
             if (present.isInTrial() && !isTicking) {
                 tick();
             }
@@ -96,7 +96,7 @@ public final class ParticipantHost {
         }
         long now = loop.nowMillis();
         present.timePassed(now);
-        follow(present, now);
+        carryOut(present, now);
         if (present.isInTrial()) {
             sampleHealth(present, now);
         }
@@ -106,8 +106,8 @@ public final class ParticipantHost {
         }
     }
 
-    private void follow(Participant present, long now) {
-        notes.goesOn(present.trial(), present.about(), present.phase());
+    private void carryOut(Participant present, long now) {
+        notes.update(present.trial(), present.about(), present.phase());
         Frame.Try next = present.tries();
         boolean isSame = next == null ? tries == null : tries != null && tries.trial() == next.trial();
         if (!isSame && (next != null || now >= keptUntilMillis)) {

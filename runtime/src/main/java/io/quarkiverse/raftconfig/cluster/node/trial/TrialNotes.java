@@ -44,7 +44,7 @@ final class TrialNotes {
      *
      * @param present the trial in which this node is; null for none
      */
-    void goesOn(@Nullable Long present, Frame.@Nullable About reported, Phase phase) {
+    void update(@Nullable Long present, Frame.@Nullable About reported, Phase phase) {
         if (about != null && !Objects.equals(trial, present)) {
             RaftConfigLog.LOG.trialLost(node, names(about), about.through(), who(about));
             forget();
