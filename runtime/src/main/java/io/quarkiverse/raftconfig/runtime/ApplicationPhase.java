@@ -26,20 +26,20 @@ import io.quarkiverse.raftconfig.runtime.answer.InquiryChecks;
 import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
 import io.quarkiverse.raftconfig.runtime.answer.LocalChecks;
 import io.quarkiverse.raftconfig.runtime.answer.TrialHealthMonitor;
-import io.quarkiverse.raftconfig.runtime.live.RunningConfig;
+import io.quarkiverse.raftconfig.runtime.live.LiveConfig;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.runtime.schema.ExtensionStart;
-import io.quarkiverse.raftconfig.runtime.schema.HeldValues;
+import io.quarkiverse.raftconfig.runtime.uses.HeldValues;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
-import io.quarkiverse.raftconfig.runtime.schema.Keepers;
+import io.quarkiverse.raftconfig.runtime.uses.Readers;
 import io.quarkiverse.raftconfig.runtime.schema.NextStart;
-import io.quarkiverse.raftconfig.runtime.schema.OldValues;
-import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
-import io.quarkiverse.raftconfig.runtime.schema.Readers;
+import io.quarkiverse.raftconfig.runtime.uses.OldValues;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.schema.Dependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.Trait;
-import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.uses.Usages;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
@@ -52,7 +52,7 @@ import io.quarkus.arc.InstanceHandle;
 import io.smallrye.config.SmallRyeConfig;
 
 /** The last {@link StartPhase}: writes on this node, the HTTP API and other nodes can ask the application about values. */
-record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Keepers keepers, HeldValues held, OldValues oldValues,
+record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Readers keepers, HeldValues held, OldValues oldValues,
         Shadows shadows,
         HypotheticalConfig hypothetical) implements StartPhase {
 
@@ -62,9 +62,9 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Keepers keep
         SmallRyeConfig config = configPhase.config();
         NameRules names = sourcePhase.node().nameRules();
         SeenReads seen = sourcePhase.reads().reads();
-        Readers readers = new Readers(schema, config, sourcePhase.source(), seen, ApplicationPhase::extensions);
-        Keepers keepers = new Keepers(schema, seen, readers, configPhase.parts(),
-                new Keepers.Start(sourcePhase.attempt().first().hypothetical(), sourcePhase.earlyClasses(),
+        Dependents readers = new Dependents(schema, config, sourcePhase.source(), seen, ApplicationPhase::extensions);
+        Readers keepers = new Readers(schema, seen, readers, configPhase.parts(),
+                new Readers.Start(sourcePhase.attempt().first().hypothetical(), sourcePhase.earlyClasses(),
                         config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames()));
         PropertyUses uses = new PropertyUses(schema, seen, readers, names, configPhase.profiles(), configPhase.parts(),
                 keepers);
@@ -144,8 +144,8 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Keepers keep
     }
 
     /** What beans and settings need to follow changes. */
-    RunningConfig forBeans() {
-        return new RunningConfig(sourcePhase().source(), sourcePhase().values().state(), configPhase.liveValues(),
+    LiveConfig forBeans() {
+        return new LiveConfig(sourcePhase().source(), sourcePhase().values().state(), configPhase.liveValues(),
                 sourcePhase().reads().reads(), keepers, held,
                 configPhase.classes());
     }

@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
-import io.quarkiverse.raftconfig.runtime.schema.OldValues;
+import io.quarkiverse.raftconfig.runtime.uses.OldValues;
 import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;

@@ -56,7 +56,7 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
-import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 import io.quarkus.arc.ClientProxy;

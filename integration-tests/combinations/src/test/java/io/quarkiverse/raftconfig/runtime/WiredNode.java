@@ -57,14 +57,14 @@ import io.quarkiverse.raftconfig.runtime.answer.LocalChecks;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
-import io.quarkiverse.raftconfig.runtime.schema.Keepers;
+import io.quarkiverse.raftconfig.runtime.uses.Readers;
 import io.quarkiverse.raftconfig.runtime.schema.NextStart;
-import io.quarkiverse.raftconfig.runtime.schema.OldValues;
-import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
-import io.quarkiverse.raftconfig.runtime.schema.Readers;
+import io.quarkiverse.raftconfig.runtime.uses.OldValues;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.schema.Dependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
-import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.uses.Usages;
 import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.runtime.source.Forms;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
@@ -131,11 +131,11 @@ public final class WiredNode {
                 .withInterceptors(reads).withDefaultValues(deployment.defaults()).build();
         ClassLoader application = getClass().getClassLoader();
         DeclaredValues values = new DeclaredValues(schema, config, ConfigRecipe.PLAIN, VALIDATOR, application);
-        Readers readers = new Readers(schema, config, source, reads.reads(), List::of);
+        Dependents readers = new Dependents(schema, config, source, reads.reads(), List::of);
         LiveParts parts = new LiveParts(shown::now, loop::execute,
                 new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY));
-        Keepers keepers = new Keepers(schema, reads.reads(), readers, parts,
-                new Keepers.Start(shown.now().hypothetical(), Set.of(), false));
+        Readers keepers = new Readers(schema, reads.reads(), readers, parts,
+                new Readers.Start(shown.now().hypothetical(), Set.of(), false));
         PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, profiles, parts, keepers);
         HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN,
                 application);

@@ -52,7 +52,7 @@ import io.quarkiverse.raftconfig.rest.spring.SpringReads;
 import io.quarkiverse.raftconfig.rest.spring.SpringReads.Address;
 import io.quarkiverse.raftconfig.rest.stream.WatchReads;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.uses.Usages;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;

@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
-import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 
 /**

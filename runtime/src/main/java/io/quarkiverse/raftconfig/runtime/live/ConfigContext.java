@@ -49,7 +49,7 @@ public final class ConfigContext implements InjectableContext {
 
     private final Replaced replaced = new Replaced();
     private final StayingBeans staying = new StayingBeans();
-    private final Copies copies = new Copies(this);
+    private final LastingCode copies = new LastingCode(this);
     private final Map<Contextual<?>, Lock> firstCreations = new ConcurrentHashMap<>();
     /** How many threads run a round. Usually none does, and a call does not need {@link #OF_THREAD}. */
     private final AtomicInteger rounds = new AtomicInteger();
@@ -57,7 +57,7 @@ public final class ConfigContext implements InjectableContext {
     private volatile Map<Contextual<?>, Slot> slots = Map.of();
     /** The round that replaces instances now. */
     private volatile @Nullable Round replacing;
-    private volatile @Nullable RunningConfig config;
+    private volatile @Nullable LiveConfig config;
     private volatile Supplier<CompletableFuture<Void>> catchUp = () -> CompletableFuture.completedFuture(null);
     private volatile Set<String> listingBeans = Set.of();
     /** Guarded by this. */
@@ -72,7 +72,7 @@ public final class ConfigContext implements InjectableContext {
      *
      * @param rounds begins a round in the background, and completes when it has ended
      */
-    void use(RunningConfig config, Supplier<CompletableFuture<Void>> rounds) {
+    void use(LiveConfig config, Supplier<CompletableFuture<Void>> rounds) {
         this.config = config;
         catchUp = rounds;
     }
@@ -94,16 +94,16 @@ public final class ConfigContext implements InjectableContext {
     }
 
     /** Null until the configuration is complete. */
-    public @Nullable RunningConfig config() {
+    public @Nullable LiveConfig config() {
         return config;
     }
 
-    Copies copies() {
+    LastingCode copies() {
         return copies;
     }
 
     /**
-     * Calls code whose result may keep the values that it sees. See {@link Copies}.
+     * Calls code whose result may keep the values that it sees. See {@link LastingCode}.
      *
      * @param isDependent whether the result belongs to the bean that injects it
      */
@@ -118,7 +118,7 @@ public final class ConfigContext implements InjectableContext {
      * @return null if the application's configuration has the right values for it
      */
     public @Nullable SmallRyeConfig heldConfig(Member into) {
-        RunningConfig running = config;
+        LiveConfig running = config;
         return running == null ? null : running.heldConfig(into, creation());
     }
 
@@ -178,7 +178,7 @@ public final class ConfigContext implements InjectableContext {
      * @return false if the round was given up
      */
     boolean follow(@Nullable Round begun) {
-        RunningConfig from = Objects.requireNonNull(config);
+        LiveConfig from = Objects.requireNonNull(config);
         for (Round round = begun != null ? begun : Round.ofChange(slots, from);; round = Round.ofChange(slots, from)) {
             replacing = round;
             Map<Contextual<?>, Slot> result;
@@ -243,7 +243,7 @@ public final class ConfigContext implements InjectableContext {
         unused.forEach(replaced::add);
         SeenState state = round.state();
         after.forEach((bean, slot) -> {
-            Stale stale = slot.stale();
+            Failure stale = slot.stale();
             if (stale != null && state != null && stale != before.getOrDefault(bean, Slot.EMPTY).stale()) {
                 stale.log(state);
             }
@@ -288,7 +288,7 @@ public final class ConfigContext implements InjectableContext {
         return used().filter(which).flatMap(it -> Stream.ofNullable(it.inputs));
     }
 
-    Stream<Stale> stale() {
+    Stream<Failure> stale() {
         return slots.values().stream().flatMap(it -> Stream.ofNullable(it.stale()));
     }
 

@@ -43,7 +43,7 @@ final class Creation {
     volatile @Nullable Creation failedBefore;
 
     @SuppressWarnings("unchecked")
-    Creation(InjectableBean<?> bean, @Nullable RunningConfig config) {
+    Creation(InjectableBean<?> bean, @Nullable LiveConfig config) {
         this.bean = (InjectableBean<Object>) bean;
         this.isMadeLive = isMadeLive(bean);
         this.inputs = config == null ? null : config.newInputs(isMadeLive);
@@ -122,7 +122,7 @@ final class Creation {
                 bean.destroy(created, dependents);
             }
         } catch (RuntimeException e) {
-            RaftConfigLog.LOG.notDestroyed(describe(bean), Stale.reason(e));
+            RaftConfigLog.LOG.notDestroyed(describe(bean), Failure.reason(e));
         }
     }
 

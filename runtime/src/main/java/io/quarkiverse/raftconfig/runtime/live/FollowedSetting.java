@@ -15,14 +15,14 @@ final class FollowedSetting<T> {
     private volatile @Nullable Inputs inputs;
     /** Those of {@link #used}. */
     private volatile @Nullable Inputs usedInputs;
-    private volatile @Nullable Stale stale;
+    private volatile @Nullable Failure stale;
     private @Nullable T used;
 
     FollowedSetting(LiveSetting<T> setting) {
         this.setting = setting;
     }
 
-    synchronized void follow(RunningConfig config, SeenState state) {
+    synchronized void follow(LiveConfig config, SeenState state) {
         Inputs last = inputs;
         if (last != null && !last.differIn(state)) {
             return;
@@ -37,7 +37,7 @@ final class FollowedSetting<T> {
             usedInputs = now;
             stale = null;
         } catch (RuntimeException e) {
-            Stale failed = new Stale(setting.owner(), Stale.reason(e));
+            Failure failed = new Failure(setting.owner(), Failure.reason(e));
             failed.log(state);
             stale = failed;
         }
@@ -51,14 +51,14 @@ final class FollowedSetting<T> {
 
     @Nullable
     StalePlace stalePlace(SeenState state) {
-        Stale failure = stale;
+        Failure failure = stale;
         return failure == null ? null
                 : failure.place(
                         Inputs.rejected(Stream.ofNullable(usedInputs).toList(), Stream.ofNullable(inputs).toList(), state));
     }
 
     @Nullable
-    Stale stale() {
+    Failure stale() {
         return stale;
     }
 }

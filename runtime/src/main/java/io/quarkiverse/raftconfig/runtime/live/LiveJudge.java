@@ -17,7 +17,7 @@ public class LiveJudge implements Judge {
 
     private final LiveUpdates updates;
     private final TimeLimits limits;
-    private Set<Stale> usual = Set.of();
+    private Set<Failure> usual = Set.of();
 
     LiveJudge(LiveUpdates updates, TimeLimits limits) {
         this.updates = updates;
@@ -32,14 +32,14 @@ public class LiveJudge implements Judge {
         if (isSlow) {
             return "is still creating " + ConfigContext.ofApplication().creating();
         }
-        Set<Stale> stale = updates.failures();
+        Set<Failure> stale = updates.failures();
         if (phase != Phase.TRYING) {
             usual = Set.copyOf(stale);
         }
         stale.removeAll(usual);
         return stale.isEmpty() ? null
                 : "can't use the new values in "
-                        + stale.stream().map(Stale::toString).sorted().collect(Collectors.joining(", "));
+                        + stale.stream().map(Failure::toString).sorted().collect(Collectors.joining(", "));
     }
 
     @Override

@@ -69,7 +69,7 @@ public final class LiveMappings {
             String[] methods = (String[]) Objects.requireNonNull(context.getParams().get(METHODS));
             creation.prefixes = IntStream.range(0, methods.length / 2).boxed()
                     .collect(Collectors.toMap(i -> methods[2 * i], i -> methods[2 * i + 1]));
-            RunningConfig config = scope.config();
+            LiveConfig config = scope.config();
             return config == null ? fromStartup(type(context), prefix(context))
                     : config.mapped(type(context), prefix(context), creation);
         }

@@ -67,7 +67,7 @@ public class LiveUpdates implements LivePart {
         return thread;
     }
 
-    private RunningConfig config() {
+    private LiveConfig config() {
         return Objects.requireNonNull(context.config());
     }
 
@@ -76,7 +76,7 @@ public class LiveUpdates implements LivePart {
      *
      * @param hasSetting whether the application has the setting {@code live}
      */
-    public void startsOnThisThread(RunningConfig config, boolean hasSetting) {
+    public void startsOnThisThread(LiveConfig config, boolean hasSetting) {
         context.copies().startsOnThisThread(config, hasSetting);
     }
 
@@ -85,7 +85,7 @@ public class LiveUpdates implements LivePart {
      *
      * @param allMappings whether each injected mapping follows, and not only those of {@link ConfigScoped} beans
      */
-    public void begin(RunningConfig config, boolean allMappings) {
+    public void begin(LiveConfig config, boolean allMappings) {
         context.use(config, this::catchUp);
         Arc.container().select(LiveExtension.class)
                 .forEach(part -> part.start().forEach(it -> settings.add(new FollowedSetting<>(it))));
@@ -251,7 +251,7 @@ public class LiveUpdates implements LivePart {
         return context.creation() != null;
     }
 
-    Set<Stale> failures() {
+    Set<Failure> failures() {
         return Stream.concat(context.stale(), settings.stream().flatMap(it -> Stream.ofNullable(it.stale())))
                 .collect(Collectors.toCollection(HashSet::new));
     }

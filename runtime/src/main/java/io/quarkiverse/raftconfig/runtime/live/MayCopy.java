@@ -21,7 +21,7 @@ import jakarta.interceptor.InvocationContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The build adds it to methods whose results last: producers, and methods with {@code @CacheResult}. See {@link Copies}.
+ * The build adds it to methods whose results last: producers, and methods with {@code @CacheResult}. See {@link LastingCode}.
  */
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)

@@ -37,7 +37,7 @@ final class Round {
     private static final int OUTDATED_SECONDS_MAX = 5;
 
     private final Map<Contextual<?>, Slot> before;
-    private final @Nullable RunningConfig config;
+    private final @Nullable LiveConfig config;
     private final @Nullable SeenState state;
     /** The bean that gets its first instance; null in a round that replaces instances. */
     private final @Nullable InjectableBean<?> first;
@@ -52,7 +52,7 @@ final class Round {
     private record Attempt(Creation creation, boolean isRetry, AtomicInteger seconds) {
     }
 
-    private Round(Map<Contextual<?>, Slot> before, @Nullable RunningConfig config, @Nullable SeenState state,
+    private Round(Map<Contextual<?>, Slot> before, @Nullable LiveConfig config, @Nullable SeenState state,
             @Nullable InjectableBean<?> first) {
         this.before = before;
         this.config = config;
@@ -60,7 +60,7 @@ final class Round {
         this.first = first;
     }
 
-    static Round ofChange(Map<Contextual<?>, Slot> before, RunningConfig config) {
+    static Round ofChange(Map<Contextual<?>, Slot> before, LiveConfig config) {
         return new Round(before, config, config.newest(), null);
     }
 
@@ -69,7 +69,7 @@ final class Round {
      *
      * @param config null if the configuration is not complete yet
      */
-    static Round ofFirstInstance(InjectableBean<?> bean, Map<Contextual<?>, Slot> before, @Nullable RunningConfig config) {
+    static Round ofFirstInstance(InjectableBean<?> bean, Map<Contextual<?>, Slot> before, @Nullable LiveConfig config) {
         return new Round(before, config, config == null ? null : config.newest(), bean);
     }
 
@@ -187,7 +187,7 @@ final class Round {
     private Slot keep(Creation creation, Slot last, boolean isRetry) {
         Throwable failure = creation.failure();
         if (failure != null) {
-            return last.withFailure(creation, Stale.reason(failure), isRetry);
+            return last.withFailure(creation, Failure.reason(failure), isRetry);
         } else if (last.used() != null) {
             creation.keepEqualMapping(last.used());
             creation.failedBefore = last.used().failedBefore;

@@ -26,7 +26,7 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
      * @param times how often the same values have failed
      * @param secondsLeft until the next attempt
      */
-    record Failed(Creation creation, Stale stale, int times, AtomicInteger secondsLeft) {
+    record Failed(Creation creation, Failure stale, int times, AtomicInteger secondsLeft) {
         /** A creation that hangs is not repeated: each attempt would keep a thread. */
         boolean isDue() {
             return secondsLeft.get() <= 0 && !creation.isRunning();
@@ -52,13 +52,13 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
         Failed before = isRetry ? failed : null;
         int times = before == null ? 1 : before.times + 1;
         return new Slot(used, new Failed(failure,
-                before == null ? new Stale(Creation.describe(failure.bean), reason) : before.stale, times,
+                before == null ? new Failure(Creation.describe(failure.bean), reason) : before.stale, times,
                 new AtomicInteger((int) Math.min(RETRY_SECONDS_MAX, Math.pow(2, times)))));
     }
 
     /** Null unless the instance has older values than it should. A bean without an instance throws at each call instead. */
     @Nullable
-    Stale stale() {
+    Failure stale() {
         return used == null || failed == null ? null : failed.stale;
     }
 

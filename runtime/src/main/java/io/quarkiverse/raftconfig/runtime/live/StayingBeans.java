@@ -44,7 +44,7 @@ public final class StayingBeans {
             try {
                 bean.destroy(value, dependents);
             } catch (RuntimeException e) {
-                RaftConfigLog.LOG.notDestroyed(Creation.describe(bean), Stale.reason(e));
+                RaftConfigLog.LOG.notDestroyed(Creation.describe(bean), Failure.reason(e));
             }
         }
     }

@@ -21,7 +21,7 @@ import org.eclipse.microprofile.rest.client.spi.RestClientListener;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
-import io.quarkiverse.raftconfig.runtime.live.RunningConfig;
+import io.quarkiverse.raftconfig.runtime.live.LiveConfig;
 import io.quarkiverse.raftconfig.runtime.schema.ExtensionStart;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkus.arc.Arc;
@@ -64,7 +64,7 @@ public class LiveRestClients implements ExtensionStart {
     private void configure(Class<?> type, RestClientBuilder builder) {
         ConfigContext context = ConfigContext.ofApplication();
         Bean<?> bean = context.beanInCreation();
-        RunningConfig running = context.config();
+        LiveConfig running = context.config();
         // A client that the application builds itself has settings of its own.
         if (running == null || bean == null || interfaces(bean).noneMatch(type::equals)) {
             return;

@@ -21,7 +21,7 @@ final class AffectedNames {
     private final Set<String> removed = new HashSet<>();
     private final Set<String> revealed = new TreeSet<>();
 
-    AffectedNames(List<Change> changes, Readers readers) {
+    AffectedNames(List<Change> changes, Dependents readers) {
         for (Change change : changes) {
             String name = Name.of(change.name()).withoutProfile();
             written.put(name, change.name());

@@ -60,12 +60,12 @@ public record Declaration(String name, ValueType type, boolean optional, boolean
     }
 
     /** Whether it is live only because of the setting {@code live}. */
-    boolean isMadeLive() {
+    public boolean isMadeLive() {
         return live && (has(Trait.MADE_LIVE) || has(Trait.SETTING));
     }
 
     /** Whether it is an expression in the deployed configuration, and not a place in the code. */
-    boolean isExpression() {
+    public boolean isExpression() {
         return declaredIn.equals(CONFIGURATION);
     }
 

@@ -87,7 +87,7 @@ public final class HypotheticalConfig {
     }
 
     /** Calls {@code reader} on this thread while the configuration has the stored values of {@code state}. */
-    <T> T showing(HypotheticalState state, Supplier<T> reader) {
+    public <T> T showing(HypotheticalState state, Supplier<T> reader) {
         return source.showing(state, () -> SecretKeys.doUnlocked(reader));
     }
 
@@ -100,7 +100,7 @@ public final class HypotheticalConfig {
     }
 
     /** In the state that is shown. */
-    ConfigValue value(String name) {
+    public ConfigValue value(String name) {
         return config.getConfigValue(name);
     }
 
@@ -124,7 +124,7 @@ public final class HypotheticalConfig {
     }
 
     /** The names below {@code prefix} that a start would list, in the state that is shown. Looks through all names. */
-    NavigableSet<String> listed(String prefix) {
+    public NavigableSet<String> listed(String prefix) {
         NavigableSet<String> names = new TreeSet<>();
         listing.listNames().forEachRemaining(it -> {
             if (Name.isBelow(prefix, it)) {

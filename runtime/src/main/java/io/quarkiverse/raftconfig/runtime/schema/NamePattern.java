@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.properties.name.Name.Segment;
  * Matches the names that belong to one declaration. As in SmallRye Config, {@code *} stands for one segment, quoted or not, and
  * {@code [*]} for any index. In the name of a map of single values or lists, the last {@code *} stands for any text.
  */
-final class NamePattern {
+public final class NamePattern {
     private final String text;
     private final List<Segment> segments;
     /** By segment. */
@@ -56,7 +56,7 @@ final class NamePattern {
         this.key = key;
     }
 
-    static boolean isWild(String text) {
+    public static boolean isWild(String text) {
         return text.contains("*") && Name.of(text).segments().stream().anyMatch(NamePattern::isStar);
     }
 

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.schema;
 
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ public final class NextStart {
      */
     public boolean mayDependOn(Change change) {
         List<Change> alone = List.of(change);
-        Readers readers = uses.readersAtOnce();
+        Dependents readers = uses.readersAtOnce();
         if (readers == null || config.mayReplaceList(change)) {
             return true;
         }
@@ -104,7 +105,7 @@ public final class NextStart {
         return problems.isEmpty();
     }
 
-    private List<StartupCheck> checksFor(List<Change> changes, Readers readers) {
+    private List<StartupCheck> checksFor(List<Change> changes, Dependents readers) {
         // Log levels have a check of their own, which is much quicker than the mapping of all log settings.
         AffectedNames affected = new AffectedNames(changes.stream().filter(it -> LogLevel.category(it.name()) == null).toList(),
                 readers);

@@ -8,7 +8,7 @@ import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.smallrye.config.SmallRyeConfig;
 
 /** A step of an extension's start must not fail. */
-record RecordedStepCheck(Readers.RecordedStep recorded, AffectedNames affected,
+record RecordedStepCheck(Dependents.RecordedStep recorded, AffectedNames affected,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override

@@ -50,7 +50,7 @@ public final class References {
      * @param all those to which its expression refers, and those that interceptors ask for in its place or theirs
      * @param referenced those to which its expression refers
      */
-    record Inputs(Set<String> all, Set<String> referenced) {
+    public record Inputs(Set<String> all, Set<String> referenced) {
 
         static final Inputs NONE = new Inputs(Set.of(), Set.of());
 
@@ -73,7 +73,7 @@ public final class References {
     }
 
     /** As {@link NameRules#restrictReferences}. */
-    static void restrict(NameRules rules, String setting, Set<String> inputs, boolean canBeTried) {
+    public static void restrict(NameRules rules, String setting, Set<String> inputs, boolean canBeTried) {
         // ${${name}} may mean everything, but not everything can be restricted.
         List<String> names = inputs.stream().filter(it -> !it.equals(ANY)).toList();
         if (!names.isEmpty()) {

@@ -32,7 +32,7 @@ public final class LiveValues implements LivePart {
     private final ClassLoader application;
     private final ConfigValidator validator;
     /** One for each distinct declaration. */
-    private final Map<Key, Followed<?>> values = new ConcurrentHashMap<>();
+    private final Map<Key, CachedValue<?>> values = new ConcurrentHashMap<>();
 
     private record Key(String name, String type, @Nullable String defaultValue) {
     }
@@ -121,7 +121,7 @@ public final class LiveValues implements LivePart {
     private synchronized LiveValue<?> value(Key key, String description, Supplier<?> reader) {
         SeenState now = state.get();
         refreshNames(now);
-        Followed<?> value = values.computeIfAbsent(key, it -> new Followed<>(key.name, description, source, reader, now));
+        CachedValue<?> value = values.computeIfAbsent(key, it -> new CachedValue<>(key.name, description, source, reader, now));
         value.follow(now);
         return value;
     }

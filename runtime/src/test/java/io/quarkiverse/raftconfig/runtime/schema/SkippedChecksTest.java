@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.runtime.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quarkiverse.raftconfig.runtime.uses.Readers;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import java.util.List;
 import java.util.Set;
 
@@ -80,12 +82,12 @@ class SkippedChecksTest {
 
     private NextStart of(ExtensionStart... extensions) {
         Schema schema = Schema.of(application);
-        Readers readers = new Readers(schema, config, source, reads.reads(), () -> List.of(extensions));
+        Dependents readers = new Dependents(schema, config, source, reads.reads(), () -> List.of(extensions));
         LiveParts parts = new LiveParts(ClearState.EMPTY::seen, Runnable::run);
         PropertyUses uses = new PropertyUses(schema, reads.reads(), readers,
                 new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of(), parts,
-                new Keepers(schema, reads.reads(), readers, parts,
-                        new Keepers.Start(ClearState.EMPTY.after(List.of()), Set.of(), false)));
+                new Readers(schema, reads.reads(), readers, parts,
+                        new Readers.Start(ClearState.EMPTY.after(List.of()), Set.of(), false)));
         return new NextStart(schema, uses,
                 new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application),
                 new DeclaredValues(schema, config, ConfigRecipe.PLAIN,

@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.uses.Usages;
 import io.smallrye.mutiny.Uni;
 
 /** Lists what a build of an application declares: which values are allowed, and which class declares them. */

@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.runtime.schema.OldValues;
+import io.quarkiverse.raftconfig.runtime.uses.OldValues;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.StalePlace;

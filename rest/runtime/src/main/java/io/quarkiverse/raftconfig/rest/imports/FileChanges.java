@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
-import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.Writer;

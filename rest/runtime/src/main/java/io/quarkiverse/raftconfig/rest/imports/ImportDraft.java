@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
-import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.writes.Drift;
 import io.quarkiverse.raftconfig.writes.DriftSearch;
 import io.quarkiverse.raftconfig.writes.ImportSource;

@@ -47,7 +47,7 @@ import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
-import io.quarkiverse.raftconfig.runtime.schema.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.Written;

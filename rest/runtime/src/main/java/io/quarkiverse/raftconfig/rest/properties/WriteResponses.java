@@ -40,7 +40,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.runtime.schema.Usages;
+import io.quarkiverse.raftconfig.runtime.uses.Usages;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.Written;

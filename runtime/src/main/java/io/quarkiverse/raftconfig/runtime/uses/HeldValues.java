@@ -1,5 +1,9 @@
-package io.quarkiverse.raftconfig.runtime.schema;
+package io.quarkiverse.raftconfig.runtime.uses;
 
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Member;
 import java.util.Comparator;
@@ -18,11 +22,11 @@ import io.quarkiverse.raftconfig.properties.state.SeenState;
 
 /**
  * The values for all that the setting {@code live} has made follow. With {@code live=safe}, a name that has one of the
- * {@link Keepers} is held: it keeps the value that this keeper has. Thread-safe.
+ * {@link Readers} is held: it keeps the value that this keeper has. Thread-safe.
  */
 public final class HeldValues {
     private final PropertyUses uses;
-    private final Keepers keepers;
+    private final Readers keepers;
     private final HypotheticalConfig config;
     /** The members, as {@code class#member}, into which values are injected that last until a restart. */
     private final Set<String> lasting;
@@ -33,7 +37,7 @@ public final class HeldValues {
     private record View(SeenState newest, int copies, ApplicationState held) {
     }
 
-    public HeldValues(Schema schema, PropertyUses uses, Keepers keepers, HypotheticalConfig config) {
+    public HeldValues(Schema schema, PropertyUses uses, Readers keepers, HypotheticalConfig config) {
         this.uses = uses;
         this.keepers = keepers;
         this.config = config;
@@ -74,7 +78,7 @@ public final class HeldValues {
         HypotheticalState held = null;
         for (String name : changed) {
             // The first keeper decides. One that has asked for the value later may have seen a newer one.
-            Optional<HypotheticalState> kept = keepers.of(Name.of(name).withoutProfile()).stream().map(Keepers.Keeper::copy)
+            Optional<HypotheticalState> kept = keepers.of(Name.of(name).withoutProfile()).stream().map(Readers.Keeper::copy)
                     .map(copy -> copy == null ? atStart() : copy.stored())
                     .min(Comparator.comparingLong(HypotheticalState::revision));
             if (kept.isPresent()) {

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
-import io.quarkiverse.raftconfig.runtime.schema.Copy;
-import io.quarkiverse.raftconfig.runtime.schema.Keepers;
+import io.quarkiverse.raftconfig.runtime.uses.Copy;
+import io.quarkiverse.raftconfig.runtime.uses.Readers;
 import io.quarkiverse.raftconfig.runtime.source.Inputs;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.InjectableBean;
@@ -28,7 +28,7 @@ import io.quarkus.arc.InjectableBean;
  * Such code may keep the values of a mapping or bean that the setting {@code live} has made follow, so each of its calls
  * becomes a {@link Copy}. Thread-safe.
  */
-final class Copies {
+final class LastingCode {
     /** Classes that only pass a call on. */
     private static final Pattern PASSING = Pattern.compile(
             "(java|jdk|io\\.smallrye\\.(config|common)|io\\.quarkus\\.arc|io\\.quarkiverse\\.raftconfig\\.runtime(?!\\.(platform|schema)))\\..*");
@@ -42,7 +42,7 @@ final class Copies {
     /** Null before the first observer of the start: until then, the application has no threads of its own. */
     private volatile @Nullable Thread starter;
     /** Null until the beans have instances whose inputs are known. */
-    private volatile @Nullable RunningConfig config;
+    private volatile @Nullable LiveConfig config;
 
     /**
      * @param during the creation that was in progress when the code began. What a later one calls is that one's input
@@ -56,7 +56,7 @@ final class Copies {
     private record Call(String place, InjectableBean<?> bean, String prefix) {
     }
 
-    Copies(ConfigContext context) {
+    LastingCode(ConfigContext context) {
         this.context = context;
     }
 
@@ -65,7 +65,7 @@ final class Copies {
      *
      * @param allReads whether it counts as a copy too if such code reads the configuration itself
      */
-    void startsOnThisThread(RunningConfig running, boolean allReads) {
+    void startsOnThisThread(LiveConfig running, boolean allReads) {
         starter = Thread.currentThread();
         Map<String, String> lookedUp = running.keepers().placesOfUnknownLifetime();
         running.reads().onRead(name -> {
@@ -77,7 +77,7 @@ final class Copies {
     }
 
     /** Hands over the calls so far, and from now on each new one. */
-    void begin(RunningConfig running) {
+    void begin(LiveConfig running) {
         config = running;
         calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, running)));
     }
@@ -154,7 +154,7 @@ final class Copies {
             return;
         }
         Call call = new Call(place, used.bean, used.prefixes.isEmpty() ? "" : prefixOfCalledMethod(used.prefixes));
-        RunningConfig running = calls.add(call) ? config : null;
+        LiveConfig running = calls.add(call) ? config : null;
         if (running != null) {
             add(call, used, false, running);
             // The names are held now, and a round may have replaced that instance meanwhile.
@@ -183,7 +183,7 @@ final class Copies {
 
     /** The scope is not asked for a method, but the proxy that asks it is on the stack. */
     private static String prefixOfCalledMethod(Map<String, String> prefixes) {
-        return stack().walk(frames -> frames.dropWhile(it -> !isOfProxy(it)).takeWhile(Copies::isOfProxy)
+        return stack().walk(frames -> frames.dropWhile(it -> !isOfProxy(it)).takeWhile(LastingCode::isOfProxy)
                 .flatMap(it -> Stream.ofNullable(prefixes.get(it.getMethodName()))).findFirst().orElse(""));
     }
 
@@ -201,12 +201,12 @@ final class Copies {
     }
 
     /** @param isEarly whether the call went to an earlier instance, which had the values of the start */
-    private void add(Call call, Creation used, boolean isEarly, RunningConfig running) {
+    private void add(Call call, Creation used, boolean isEarly, LiveConfig running) {
         List<Inputs> inputs = madeFrom(used).flatMap(it -> Stream.ofNullable(it.inputs)).toList();
         HypotheticalState seen = isEarly || used.inputs == null ? running.held().atStart() : used.inputs.state();
         String place = Creation.isMapping(call.bean) ? call.place
                 : call.place + ", which has called " + Creation.describe(call.bean);
-        Keepers keepers = running.keepers();
+        Readers keepers = running.keepers();
         keepers.addCall(copy(place, name -> Name.isBelow(call.prefix, name)
                 && inputs.stream().anyMatch(it -> it.include(name) || (it.lists(name) && keepers.mayBeElement(name))), seen,
                 running));
@@ -214,10 +214,10 @@ final class Copies {
 
     private static Stream<Creation> madeFrom(Creation creation) {
         return Stream.concat(Stream.of(creation), creation.dependencies()
-                .filter(it -> it.isMadeLive && !Creation.isRestClient(it.bean)).flatMap(Copies::madeFrom));
+                .filter(it -> it.isMadeLive && !Creation.isRestClient(it.bean)).flatMap(LastingCode::madeFrom));
     }
 
-    private Copy copy(String place, Predicate<String> names, HypotheticalState seen, RunningConfig running) {
+    private Copy copy(String place, Predicate<String> names, HypotheticalState seen, LiveConfig running) {
         SeenState now = running.state().get();
         // Other beans must not keep a tried value.
         return new Copy(place, names, seen, now.hasTrial() ? now.committed().after(List.of()) : seen, isOfStart());

@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 
 /** A live value. It is read again when a property that it depends on has changed. */
-final class Followed<T> implements LiveValue<T> {
+final class CachedValue<T> implements LiveValue<T> {
     private final String property;
     private final String description;
     private final RaftConfigSource source;
@@ -30,7 +30,7 @@ final class Followed<T> implements LiveValue<T> {
      * @param reader reads it from the application's configuration
      * @throws RuntimeException of {@code reader}: if there is no valid value yet
      */
-    Followed(String property, String description, RaftConfigSource source, Supplier<T> reader, SeenState state) {
+    CachedValue(String property, String description, RaftConfigSource source, Supplier<T> reader, SeenState state) {
         this.property = property;
         this.description = description;
         this.source = source;

@@ -1,5 +1,10 @@
-package io.quarkiverse.raftconfig.runtime.schema;
+package io.quarkiverse.raftconfig.runtime.uses;
 
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
+import io.quarkiverse.raftconfig.runtime.schema.NamePattern;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -35,7 +40,7 @@ public final class OldValues {
 
     private final Schema schema;
     private final PropertyUses uses;
-    private final Keepers keepers;
+    private final Readers keepers;
     private final SeenReads seen;
     private final HypotheticalConfig config;
     private final HypotheticalState atStart;
@@ -48,7 +53,7 @@ public final class OldValues {
     private @Nullable SeenState last;
 
     /** @param state that the application sees now */
-    public OldValues(Schema schema, PropertyUses uses, Keepers keepers, SeenReads seen, HypotheticalConfig config,
+    public OldValues(Schema schema, PropertyUses uses, Readers keepers, SeenReads seen, HypotheticalConfig config,
             Supplier<SeenState> state) {
         this.schema = schema;
         this.uses = uses;
@@ -141,7 +146,7 @@ public final class OldValues {
     public SortedSet<String> places(String name, Supplier<HypotheticalState> stored) {
         uses.readers();
         noteCreatedSinceLastChange();
-        return keepers.of(name).stream().filter(it -> hasOtherValue(it, name, stored.get())).map(Keepers.Keeper::place)
+        return keepers.of(name).stream().filter(it -> hasOtherValue(it, name, stored.get())).map(Readers.Keeper::place)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -155,7 +160,7 @@ public final class OldValues {
                 seen.readFromStoreSinceStart()).collect(Collectors.toSet());
     }
 
-    private boolean hasOtherValue(Keepers.Keeper keeper, String name, HypotheticalState now) {
+    private boolean hasOtherValue(Readers.Keeper keeper, String name, HypotheticalState now) {
         String compared = NamePattern.isWild(keeper.reader()) ? name : keeper.reader();
         Copy copy = keeper.copy();
         Declaration place = keeper.declaration();

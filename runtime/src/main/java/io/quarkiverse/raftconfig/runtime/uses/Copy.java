@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.runtime.schema;
+package io.quarkiverse.raftconfig.runtime.uses;
 
 import java.util.function.Predicate;
 

@@ -9,12 +9,12 @@ import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 
 /** A bean or setting that can't use the present values. It stays the same object as long as the same values fail. */
-final class Stale {
+final class Failure {
     private final String owner;
     private final String reason;
 
     /** @param reason without the value of a property */
-    Stale(String owner, String reason) {
+    Failure(String owner, String reason) {
         this.owner = owner;
         this.reason = reason;
     }

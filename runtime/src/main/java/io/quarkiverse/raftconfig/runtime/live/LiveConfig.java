@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
-import io.quarkiverse.raftconfig.runtime.schema.HeldValues;
-import io.quarkiverse.raftconfig.runtime.schema.Keepers;
+import io.quarkiverse.raftconfig.runtime.uses.HeldValues;
+import io.quarkiverse.raftconfig.runtime.uses.Readers;
 import io.quarkiverse.raftconfig.runtime.source.Inputs;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
@@ -22,8 +22,8 @@ import io.smallrye.config.SmallRyeConfig;
  * @param state what {@code source} shows
  * @param application loads the application's classes
  */
-public record RunningConfig(RaftConfigSource source, Supplier<SeenState> state, LiveValues values, SeenReads reads,
-        Keepers keepers, HeldValues held, ClassLoader application) {
+public record LiveConfig(RaftConfigSource source, Supplier<SeenState> state, LiveValues values, SeenReads reads,
+        Readers keepers, HeldValues held, ClassLoader application) {
     /** @param isMadeLive whether the work follows only because of the setting {@code live}, and so gets the held values */
     Inputs newInputs(boolean isMadeLive) {
         return new Inputs(source, isMadeLive ? held::in : newest -> newest);

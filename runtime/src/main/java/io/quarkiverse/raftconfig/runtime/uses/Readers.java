@@ -1,5 +1,10 @@
-package io.quarkiverse.raftconfig.runtime.schema;
+package io.quarkiverse.raftconfig.runtime.uses;
 
+import io.quarkiverse.raftconfig.runtime.schema.Dependents;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.NamePattern;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +27,10 @@ import io.quarkiverse.raftconfig.runtime.source.SeenReads;
  * The places on this instance that keep the value of a name until a restart: those that the application declares, those that
  * have read it once, and each {@link Copy}. Never blocks. Thread-safe.
  */
-public final class Keepers {
+public final class Readers {
     private final Schema schema;
     private final SeenReads seen;
-    private final Readers readers;
+    private final Dependents readers;
     private final LiveParts parts;
     private final Start start;
     private final List<Copy> calls = new CopyOnWriteArrayList<>();
@@ -48,7 +53,7 @@ public final class Keepers {
     record Keeper(String place, String reader, @Nullable Declaration declaration, @Nullable Copy copy) {
     }
 
-    public Keepers(Schema schema, SeenReads seen, Readers readers, LiveParts parts, Start start) {
+    public Readers(Schema schema, SeenReads seen, Dependents readers, LiveParts parts, Start start) {
         this.schema = schema;
         this.seen = seen;
         this.readers = readers;

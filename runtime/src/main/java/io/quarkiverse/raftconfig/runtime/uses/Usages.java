@@ -1,5 +1,8 @@
-package io.quarkiverse.raftconfig.runtime.schema;
+package io.quarkiverse.raftconfig.runtime.uses;
 
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,5 +1,10 @@
-package io.quarkiverse.raftconfig.runtime.schema;
+package io.quarkiverse.raftconfig.runtime.uses;
 
+import io.quarkiverse.raftconfig.runtime.schema.Dependents;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.References;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -27,17 +32,17 @@ public final class PropertyUses {
 
     private final Schema schema;
     private final SeenReads seen;
-    private final Readers readers;
+    private final Dependents readers;
     private final NameRules names;
     private final List<String> profiles;
     private final LiveParts parts;
-    private final Keepers keepers;
+    private final Readers keepers;
     /** Without declared names, and without those of Quarkus. */
     private volatile List<String> readAtStart = List.of();
 
     /** @param profiles that are active */
-    public PropertyUses(Schema schema, SeenReads seen, Readers readers, NameRules names, List<String> profiles,
-            LiveParts parts, Keepers keepers) {
+    public PropertyUses(Schema schema, SeenReads seen, Dependents readers, NameRules names, List<String> profiles,
+            LiveParts parts, Readers keepers) {
         this.keepers = keepers;
         this.parts = parts;
         this.schema = schema;
@@ -66,7 +71,7 @@ public final class PropertyUses {
     }
 
     /** With all reads so far. May block. */
-    Readers readers() {
+    public Dependents readers() {
         readers.refresh((reader, inputs) -> References.restrict(names, reader, inputs,
                 !isKept(reader, own(reader, keepers.isHeldEverywhere(reader)))));
         return readers;
@@ -74,7 +79,7 @@ public final class PropertyUses {
 
     /** As {@link #readers}; null if that would have to block. */
     @Nullable
-    Readers readersAtOnce() {
+    public Dependents readersAtOnce() {
         return readers.areCurrent() ? readers : null;
     }
 

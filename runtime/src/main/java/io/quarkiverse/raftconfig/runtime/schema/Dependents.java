@@ -25,7 +25,7 @@ import io.smallrye.config.SmallRyeConfig;
  * For a stored name, what else reads it: other properties, through expressions, fallbacks and relocations, and steps of
  * extensions. This is recorded, see {@link References}. Only {@link #refresh} may block. Thread-safe.
  */
-public final class Readers {
+public final class Dependents {
 
     private final Schema schema;
     private final SmallRyeConfig config;
@@ -51,11 +51,11 @@ public final class Readers {
      * @param classNames those of them that it reads as classes
      * @param hidden the stored names that would give these a value
      */
-    record RecordedStep(ExtensionStart.Step step, Set<String> inputs, Set<String> classNames, Set<String> hidden) {
+    public record RecordedStep(ExtensionStart.Step step, Set<String> inputs, Set<String> classNames, Set<String> hidden) {
     }
 
     /** @param source that the application's {@code config} has */
-    public Readers(Schema schema, SmallRyeConfig config, RaftConfigSource source, SeenReads seen,
+    public Dependents(Schema schema, SmallRyeConfig config, RaftConfigSource source, SeenReads seen,
             Supplier<List<ExtensionStart>> extensions) {
         this.schema = schema;
         this.config = config;
@@ -65,7 +65,7 @@ public final class Readers {
     }
 
     /** An extension may not have had its steps at an earlier {@link #refresh}. */
-    void startHasEnded() {
+    public void startHasEnded() {
         hasExtensions = false;
     }
 
@@ -74,7 +74,7 @@ public final class Readers {
      *
      * @param found gets each property that has inputs, when it is new or is read more often
      */
-    void refresh(BiConsumer<String, Set<String>> found) {
+    public void refresh(BiConsumer<String, Set<String>> found) {
         if (!areCurrent()) {
             synchronized (this) {
                 isRefreshing = true;
@@ -88,7 +88,7 @@ public final class Readers {
     }
 
     /** Whether {@link #refresh} has nothing to do. */
-    boolean areCurrent() {
+    public boolean areCurrent() {
         return hasExtensions && !seen.hasPending() && !isRefreshing;
     }
 
@@ -170,7 +170,7 @@ public final class Readers {
      *
      * @param name without a profile
      */
-    Set<String> of(String name) {
+    public Set<String> of(String name) {
         Set<String> readers = byInput.getOrDefault(name, Set.of());
         if (ofGlobs.isEmpty()) {
             return readers;
@@ -181,12 +181,12 @@ public final class Readers {
     }
 
     /** The other names on which the value of {@code reader} may depend. */
-    References.Inputs inputs(String reader) {
+    public References.Inputs inputs(String reader) {
         return inputs.getOrDefault(reader, References.Inputs.NONE);
     }
 
     /** @param name without a profile */
-    List<RecordedStep> stepsReading(String name) {
+    public List<RecordedStep> stepsReading(String name) {
         return steps.isEmpty() ? List.of() : steps.stream().filter(it -> it.inputs.contains(name)).toList();
     }
 
