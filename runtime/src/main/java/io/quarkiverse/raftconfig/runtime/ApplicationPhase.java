@@ -52,7 +52,8 @@ import io.quarkus.arc.InstanceHandle;
 import io.smallrye.config.SmallRyeConfig;
 
 /** The last {@link StartPhase}: writes on this node, the HTTP API and other nodes can ask the application about values. */
-record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Readers keepers, HeldValues held, OldValues oldValues,
+record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers readers, PropertyUses uses, HeldValues held,
+        OldValues oldValues,
         Shadows shadows,
         HypotheticalConfig hypothetical) implements StartPhase {
 
@@ -62,16 +63,15 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Readers keep
         SmallRyeConfig config = configPhase.config();
         NameRules names = sourcePhase.node().nameRules();
         SeenReads seen = sourcePhase.reads().reads();
-        Dependents readers = new Dependents(schema, config, sourcePhase.source(), seen, ApplicationPhase::extensions);
-        Readers keepers = new Readers(schema, seen, readers, configPhase.parts(),
+        Dependents dependents = new Dependents(schema, config, sourcePhase.source(), seen, ApplicationPhase::extensions);
+        Readers readers = new Readers(schema, seen, dependents, configPhase.parts(),
                 new Readers.Start(sourcePhase.attempt().first().hypothetical(), sourcePhase.earlyClasses(),
                         config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames()));
-        PropertyUses uses = new PropertyUses(schema, seen, readers, names, configPhase.profiles(), configPhase.parts(),
-                keepers);
+        PropertyUses uses = new PropertyUses(schema, seen, dependents, readers, names, configPhase.profiles());
         HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, sourcePhase.source(), sourcePhase.reads(),
                 sourcePhase.recipe(),
                 configPhase.classes());
-        OldValues oldValues = new OldValues(schema, uses, keepers, seen, hypothetical, sourcePhase.values().state());
+        OldValues oldValues = new OldValues(schema, dependents, readers, seen, hypothetical, sourcePhase.values().state());
         Shadows shadows = new Shadows(config, sourcePhase.source(),
                 // Fault Tolerance is not live, and prefers its names in a fixed order.
                 name -> schema.effect(name) == Effect.LIVE ? names.namesOfSetting(name) : List.of());
@@ -79,7 +79,8 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Readers keep
         if (tie != null) {
             RaftConfigLog.LOG.sameOrdinal(String.valueOf(tie.source()), tie.ordinal(), tie.name());
         }
-        return new ApplicationPhase(configPhase, uses, keepers, new HeldValues(schema, uses, keepers, hypothetical), oldValues,
+        return new ApplicationPhase(configPhase, dependents, readers, uses,
+                new HeldValues(schema, dependents, readers, hypothetical), oldValues,
                 shadows,
                 hypothetical);
     }
@@ -108,7 +109,7 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Readers keep
         // With these settings the store is known to be shared, also while the other application is down.
         boolean isShared = hasName() || settings.followers().settings();
         return new LocalChecks(schema, uses, values,
-                new NextStart(schema, uses, hypothetical, values, new MappingValidator(() -> validator)),
+                new NextStart(schema, dependents, hypothetical, values, new MappingValidator(() -> validator)),
                 profile -> isShared || node.isProfileOfAnother(profile),
                 settings.followers().settings());
     }
@@ -129,9 +130,9 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Readers keep
     Instances condition() {
         EmbeddedNode node = sourcePhase().node();
         Map<FailedPlace, List<String>> failed = new HashMap<>();
-        parts().stale().forEach(stale -> failed
+        parts().rejections().forEach(stale -> failed
                 .computeIfAbsent(new FailedPlace(stale.place(), stale.reason()), place -> new ArrayList<>())
-                .addAll(stale.rejectedNames()));
+                .addAll(stale.names()));
         StartupValues values = sourcePhase().values();
         return Instances.one(node.id(), node.node().state().revision(), oldValues.find(name -> true).keySet(), failed.keySet())
                 .with(failed, values.areAll() ? Map.of() : Map.of(node.id(), values.setting()));
@@ -146,7 +147,7 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyUses uses, Readers keep
     /** What beans and settings need to follow changes. */
     LiveConfig forBeans() {
         return new LiveConfig(sourcePhase().source(), sourcePhase().values().state(), configPhase.liveValues(),
-                sourcePhase().reads().reads(), keepers, held,
+                sourcePhase().schema(), sourcePhase().reads().reads(), readers, held,
                 configPhase.classes());
     }
 

@@ -71,7 +71,7 @@ public class ConfigEvents {
             }
         };
         Consumer<SeenState> afterParts = state -> {
-            var unused = application.parts().follow(state)
+            var unused = application.parts().update(state)
                     .whenComplete((nothing, failure) -> changes.forEach(it -> it.update(state)));
         };
         sourcePhase.afterEachChange(afterParts);

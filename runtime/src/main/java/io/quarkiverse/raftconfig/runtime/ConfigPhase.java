@@ -43,9 +43,9 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
         LiveParts parts = new LiveParts(state, sourcePhase.node()::onNotifier, liveValues,
                 new LogLevels(config, sourcePhase.source()));
         sourcePhase.afterEachChange(after -> {
-            var unused = parts.follow(after);
+            var unused = parts.update(after);
         });
-        var unused = parts.follow(state.get());
+        var unused = parts.update(state.get());
         return new ConfigPhase(sourcePhase, config, classes, liveValues, parts);
     }
 

@@ -38,7 +38,7 @@ public class LiveLifecycle {
     void begin(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) StartupEvent event, RaftConfigBuildTimeConfig config) {
         RaftConfigHolder.ifRunning(node -> {
             ApplicationPhase application = node.application();
-            updates.begin(application.forBeans(), config.follows(Live.MAPPINGS));
+            updates.begin(application.forBeans(), config.makesLive(Live.MAPPINGS));
             application.parts().add(updates);
         });
     }

@@ -65,7 +65,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
                 () -> node.node().followers().below().followers());
         gauge("values.stale",
                 "The live values, beans and settings that keep earlier values, because they can't use the new ones",
-                () -> node.application().parts().stale().size());
+                () -> node.application().parts().rejections().size());
         gauge("restart.pending", "The properties of which this instance uses an older value until it restarts",
                 () -> node.application().oldValues().find(name -> true).size());
         gauge("proposals.waiting", "The proposals that wait for an approval, without outdated ones", () -> {

@@ -20,10 +20,10 @@ import jakarta.inject.Singleton;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
 import io.quarkiverse.raftconfig.runtime.uses.OldValues;
-import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InjectableContext;
@@ -47,14 +47,14 @@ final class OldValuesWatch {
     private final Executor workers;
     private final AtomicBoolean isDueSoon = new AtomicBoolean();
     private final AtomicBoolean isDueLater = new AtomicBoolean();
-    private volatile List<StalePlace> reportedFailures = List.of();
+    private volatile List<RejectedValues> reportedFailures = List.of();
 
     OldValuesWatch(ApplicationPhase application, Executor workers) {
         this.application = application;
         this.running = application.sourcePhase().node();
         this.values = application.oldValues();
         this.workers = workers;
-        values.follow(beans(Arc.container(), values.keepingClasses()));
+        values.watchCreations(beans(Arc.container(), values.keepingClasses()));
     }
 
     /** A bean with another scope may exist at any time. */
@@ -88,7 +88,7 @@ final class OldValuesWatch {
     void pollFailures() {
         onWorkerAfter(FAILURES_INTERVAL, () -> {
             pollFailures();
-            if (!application.parts().stale().equals(reportedFailures)) {
+            if (!application.parts().rejections().equals(reportedFailures)) {
                 report();
             }
         });
@@ -111,7 +111,7 @@ final class OldValuesWatch {
     }
 
     private synchronized void report() {
-        reportedFailures = application.parts().stale();
+        reportedFailures = application.parts().rejections();
         Instances condition = application.condition();
         Loop.unlessStopped(() -> running.node().reportCondition(condition));
         if (condition.outdated().instances() > 0) {

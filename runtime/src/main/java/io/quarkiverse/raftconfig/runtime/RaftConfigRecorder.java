@@ -45,6 +45,11 @@ public class RaftConfigRecorder {
         ConfigContext.ofApplication().listNames(identifiers);
     }
 
+    /** Recorded at static init. See {@link ConfigContext#applicationHas}. */
+    public void applicationHas(Set<String> packages) {
+        ConfigContext.ofApplication().applicationHas(packages);
+    }
+
     /** Only for an application with an HTTP server. See {@link RequestJudge#ignore}. */
     public void trialsIgnoreRequests(String root, List<String> paths) {
         Arc.container().instance(RequestJudge.class).get().ignore(root, paths);

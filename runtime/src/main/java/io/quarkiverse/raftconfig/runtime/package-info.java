@@ -6,6 +6,7 @@
  * <li>{@code source} is the config source;
  * <li>{@code schema} has what the application declares, and checks values against it;
  * <li>{@code answer} answers what other nodes ask the application;
+ * <li>{@code uses} knows who uses a name, and so the {@code effect} of a write;
  * <li>{@code live} creates beans anew after a change;
  * <li>{@code platform} gives new values to other extensions, and is the only package that knows their insides.
  * </ul>

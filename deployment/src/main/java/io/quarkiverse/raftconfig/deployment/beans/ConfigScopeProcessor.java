@@ -55,7 +55,7 @@ import io.quarkus.deployment.builditem.ConfigClassBuildItem;
 import io.quarkus.runtime.Startup;
 import io.quarkus.runtime.StartupEvent;
 
-/** The scope {@link ConfigScoped}, and the mappings that follow. An application that uses neither gets nothing of it. */
+/** The scope {@link ConfigScoped}, and live mappings. An application that uses neither gets nothing of it. */
 public final class ConfigScopeProcessor {
     static final DotName SCOPE = DotName.createSimple(ConfigScoped.class);
     /** After the transformations of other extensions, which may add a scope. */
@@ -143,14 +143,14 @@ public final class ConfigScopeProcessor {
     @BuildStep(onlyIf = RaftConfigEnabled.class)
     void mappings(RaftConfigBuildTimeConfig config, BeanDiscoveryFinishedBuildItem discovered,
             List<ConfigClassBuildItem> classes, BuildProducer<SyntheticBeanBuildItem> beans) {
-        boolean everywhere = config.follows(Live.MAPPINGS);
+        boolean everywhere = config.makesLive(Live.MAPPINGS);
         if (!everywhere && discovered.beanStream().withScope(SCOPE).isEmpty()) {
             return;
         }
         Set<DotName> injected = discovered.getInjectionPoints().stream().map(it -> it.getRequiredType().name())
                 .filter(it -> !it.equals(DotNames.OBJECT)).collect(Collectors.toSet());
         for (ConfigClassBuildItem mapping : classes) {
-            if (!canFollow(mapping) || mapping.getTypes().stream().noneMatch(it -> injected.contains(it.name()))) {
+            if (!canBeLive(mapping) || mapping.getTypes().stream().noneMatch(it -> injected.contains(it.name()))) {
                 continue;
             }
             Class<?> type = mapping.getConfigClass();
@@ -171,7 +171,7 @@ public final class ConfigScopeProcessor {
         }
     }
 
-    private static boolean canFollow(ConfigClassBuildItem mapping) {
+    private static boolean canBeLive(ConfigClassBuildItem mapping) {
         return mapping.isMapping() && !(mapping.getPrefix() + ".").startsWith("quarkus.");
     }
 }

@@ -1,5 +1,13 @@
 package io.quarkiverse.raftconfig.deployment.beans;
 
+import io.quarkus.deployment.annotations.ExecutionTime;
+import io.quarkus.deployment.annotations.Consume;
+import io.quarkus.deployment.annotations.Record;
+import io.quarkus.deployment.builditem.ApplicationIndexBuildItem;
+import io.quarkus.arc.deployment.BeanContainerBuildItem;
+import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
+import java.util.stream.Collectors;
+import java.util.TreeSet;
 import java.lang.reflect.Modifier;
 import java.util.stream.Stream;
 
@@ -34,7 +42,7 @@ import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.smallrye.config.inject.ConfigProducer;
 
-/** Finds out which places keep values that the setting {@code live} has made follow, and holds them with {@code live=safe}. */
+/** Finds out which places keep values that the setting {@code live} has made live, and holds them with {@code live=safe}. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class HeldNamesProcessor {
     private static final DotName CONFIG_PROPERTY = DotName.createSimple(ConfigProperty.class);
@@ -57,6 +65,16 @@ public final class HeldNamesProcessor {
         transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods().priority(PRIORITY)
                 .when(it -> canBeIntercepted(it.declaration().asMethod(), application) && hasLastingResult(it))
                 .transform(it -> it.add(binding(it)))));
+    }
+
+    @BuildStep
+    @Record(ExecutionTime.STATIC_INIT)
+    @Consume(BeanContainerBuildItem.class)
+    void applicationPackages(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, ApplicationIndexBuildItem index) {
+        if (config.live().isPresent()) {
+            recorder.applicationHas(index.getIndex().getKnownClasses().stream().map(it -> DotNames.packagePrefix(it.name()))
+                    .collect(Collectors.toCollection(TreeSet::new)));
+        }
     }
 
     private static boolean canBeIntercepted(ClassInfo type, IndexView application) {

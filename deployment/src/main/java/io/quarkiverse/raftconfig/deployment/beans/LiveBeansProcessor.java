@@ -49,7 +49,7 @@ public final class LiveBeansProcessor {
     @BuildStep
     void beans(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index,
             BuildProducer<AnnotationsTransformerBuildItem> transformers) {
-        if (config.follows(Live.BEANS)) {
+        if (config.makesLive(Live.BEANS)) {
             BeanClasses classes = classes(config, index);
             classes.requireExcludedClasses();
             transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()
@@ -57,7 +57,7 @@ public final class LiveBeansProcessor {
                         ClassInfo type = it.declaration().asClass();
                         return classes.isOfApplication(type) && classes.hasOneInstance(type, it.annotations())
                                 && (classes.hasPlainProperty(type)
-                                        || (config.follows(Live.MAPPINGS) && classes.injectsMapping(type)))
+                                        || (config.makesLive(Live.MAPPINGS) && classes.injectsMapping(type)))
                                 && classes.whyItKeepsItsScope(type, it.hasAnnotation(ApplicationScoped.class)) == null;
                     }).transform(LiveBeansProcessor::changeScope)));
         }
@@ -100,9 +100,9 @@ public final class LiveBeansProcessor {
             images.produce(new NativeImageResourceBuildItem(StayingBeans.RESOURCE));
         }
         StayingBeansBuildItem staying = new StayingBeansBuildItem(reasons.keySet(), withLastingResults);
-        if (config.follows(Live.BEANS)) {
+        if (config.makesLive(Live.BEANS)) {
             logBeansThatStay(beans, reasons, classes,
-                    new LivePoints(beans, staying, index.getComputingIndex(), config.follows(Live.MAPPINGS)));
+                    new LivePoints(beans, staying, index.getComputingIndex(), config.makesLive(Live.MAPPINGS)));
         }
         for (String name : config.liveExclude().orElse(List.of())) {
             if (beans.stream()

@@ -23,7 +23,7 @@ import io.quarkus.arc.processor.InjectionPointInfo;
 import io.quarkus.arc.processor.StereotypeInfo;
 import io.smallrye.config.ConfigMapping;
 
-/** Which injection points get new values because their bean is {@link ConfigScoped}, or because all mappings follow. */
+/** Which injection points get new values because their bean is {@link ConfigScoped}, or because all mappings are live. */
 public final class LivePoints {
     private final Set<InjectionPointInfo> createdAnew;
     private final Set<InjectionPointInfo> kept;
@@ -36,7 +36,7 @@ public final class LivePoints {
     private final Set<InjectionPointInfo> unwatched;
     private final boolean allMappings;
 
-    /** @param allMappings whether a mapping follows wherever it is injected */
+    /** @param allMappings whether a mapping is live wherever it is injected */
     public LivePoints(Collection<BeanInfo> beans, StayingBeansBuildItem staying, IndexView index, boolean allMappings) {
         // A lookup is no part of a creation, so its values cause no new instance. But the bean may keep what it has looked up.
         this.createdAnew = pointsOf(beans.stream().filter(it -> isScoped(it) && !staying.stays(it)), beans,
@@ -97,7 +97,7 @@ public final class LivePoints {
     }
 
     /** Whether {@code point} gets new values of {@code mapping}, which it injects. */
-    public boolean followsMapping(InjectionPointInfo point, Class<?> mapping, String prefix) {
+    public boolean isLiveMapping(InjectionPointInfo point, Class<?> mapping, String prefix) {
         ConfigMapping own = mapping.getAnnotation(ConfigMapping.class);
         return (allMappings || isLive(point)) && own != null && own.prefix().equals(prefix);
     }

@@ -5,7 +5,7 @@ import java.util.Set;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.builder.item.SimpleBuildItem;
 
-/** The beans for which the scope alone does not say whether they follow changes. */
+/** The beans for which the scope alone does not say whether they are live. */
 public final class StayingBeansBuildItem extends SimpleBuildItem {
     private final Set<BeanInfo> staying;
     private final Set<BeanInfo> withLastingResults;

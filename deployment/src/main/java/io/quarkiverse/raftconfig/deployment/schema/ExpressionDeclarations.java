@@ -39,7 +39,7 @@ final class ExpressionDeclarations {
     private static final String LOG_MESSAGES = "org.jboss.logging.annotations.";
     /** Its annotations may have {@code {name}} instead. */
     private static final String SCHEDULER = "io.quarkus.scheduler.";
-    /** The attributes of {@code @Scheduled} that can follow changes. */
+    /** The attributes of {@code @Scheduled} that can be live. */
     private static final Set<String> SCHEDULES = Set.of("cron", "every", "timeZone", "overdueGracePeriod");
     private static final Pattern WITH_DEFAULT = Pattern.compile("\\$?\\{[^:{}]+:([^{}]+)}");
 
@@ -57,12 +57,12 @@ final class ExpressionDeclarations {
     private ExpressionDeclarations() {
     }
 
-    /** @param jobsFollow whether scheduled methods follow changes of their schedules */
-    static List<Declaration> ofAnnotations(IndexView index, boolean jobsFollow) {
+    /** @param jobsAreLive whether the schedules of jobs are live */
+    static List<Declaration> ofAnnotations(IndexView index, boolean jobsAreLive) {
         List<Declaration> declarations = new ArrayList<>();
         for (ClassInfo type : index.getKnownClasses()) {
             for (AnnotationInstance annotation : type.annotations()) {
-                withRepeated(annotation).forEach(it -> declarations.addAll(of(it, type, member(annotation), jobsFollow)));
+                withRepeated(annotation).forEach(it -> declarations.addAll(of(it, type, member(annotation), jobsAreLive)));
             }
         }
         return declarations;
@@ -76,7 +76,7 @@ final class ExpressionDeclarations {
         return isContainer ? Stream.of(annotation.value().asNestedArray()) : Stream.of(annotation);
     }
 
-    private static List<Declaration> of(AnnotationInstance annotation, ClassInfo type, String member, boolean jobsFollow) {
+    private static List<Declaration> of(AnnotationInstance annotation, ClassInfo type, String member, boolean jobsAreLive) {
         String kind = annotation.name().toString();
         if (kind.startsWith(LOG_MESSAGES)) {
             return List.of();
@@ -90,14 +90,14 @@ final class ExpressionDeclarations {
         boolean optional = !live || (required != null && !required.asBoolean());
         List<Declaration> declarations = new ArrayList<>();
         for (AnnotationValue attribute : annotation.values()) {
-            boolean follows = live || (jobsFollow && braces && SCHEDULES.contains(attribute.name()));
+            boolean getsNewValues = live || (jobsAreLive && braces && SCHEDULES.contains(attribute.name()));
             if (!attribute.name().equals(MESSAGE) && !(braces && isIgnored(attribute, annotation))) {
                 String byDefault = braces ? defaultSchedule(attribute) : null;
                 texts(attribute).flatMap(text -> names(braces && isInBraces(text) ? "$" + text.strip() : text).stream())
-                        .map(name -> new Declaration(name, TEXT, optional, follows, type.name().toString(), member, false, null,
+                        .map(name -> new Declaration(name, TEXT, optional, getsNewValues, type.name().toString(), member, false, null,
                                 List.of(), byDefault))
                         .map(it -> byDefault == null ? it : it.with(Trait.SCHEDULE_WITH_DEFAULT))
-                        .forEach(it -> declarations.add(follows && !live ? it.with(Trait.MADE_LIVE) : it));
+                        .forEach(it -> declarations.add(getsNewValues && !live ? it.with(Trait.MADE_LIVE) : it));
             }
         }
         return declarations;

@@ -47,7 +47,7 @@ public final class FaultToleranceNamesProcessor {
     @BuildStep
     List<SettingBuildItem> settings(RaftConfigBuildTimeConfig config, Capabilities capabilities, ValidationPhaseBuildItem beans,
             CombinedIndexBuildItem combined) {
-        if (!config.follows(RaftConfigBuildTimeConfig.Live.FAULT_TOLERANCE)
+        if (!config.makesLive(RaftConfigBuildTimeConfig.Live.FAULT_TOLERANCE)
                 || capabilities.isMissing(Capability.SMALLRYE_FAULT_TOLERANCE)) {
             return List.of();
         }

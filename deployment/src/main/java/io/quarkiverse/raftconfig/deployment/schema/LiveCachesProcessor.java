@@ -39,8 +39,8 @@ public final class LiveCachesProcessor {
     private record Limit(String name, Class<?> type, String never) {
     }
 
-    private static boolean follow(RaftConfigBuildTimeConfig config, Capabilities capabilities) {
-        return config.follows(RaftConfigBuildTimeConfig.Live.CACHES) && capabilities.isPresent(Capability.CACHE);
+    private static boolean areLive(RaftConfigBuildTimeConfig config, Capabilities capabilities) {
+        return config.makesLive(RaftConfigBuildTimeConfig.Live.CACHES) && capabilities.isPresent(Capability.CACHE);
     }
 
     /** The type of a cache is fixed by the build. Its own type wins over that of all caches. */
@@ -54,7 +54,7 @@ public final class LiveCachesProcessor {
     @BuildStep
     void limits(RaftConfigBuildTimeConfig config, Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans,
             BuildProducer<RunTimeConfigurationDefaultBuildItem> defaults) {
-        if (follow(config, capabilities)) {
+        if (areLive(config, capabilities)) {
             beans.produce(
                     AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.runtime.platform.LiveCaches")
                             .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
@@ -64,7 +64,7 @@ public final class LiveCachesProcessor {
 
     @BuildStep
     List<SettingBuildItem> settings(RaftConfigBuildTimeConfig config, Capabilities capabilities, CombinedIndexBuildItem index) {
-        if (!follow(config, capabilities)) {
+        if (!areLive(config, capabilities)) {
             return List.of();
         }
         return USES.entrySet().stream()

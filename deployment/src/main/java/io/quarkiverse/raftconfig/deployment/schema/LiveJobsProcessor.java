@@ -26,11 +26,11 @@ public final class LiveJobsProcessor {
 
     /** Not with Quartz: it can store its jobs, and share them with other instances. */
     private static boolean areWanted(RaftConfigBuildTimeConfig config, Capabilities capabilities) {
-        return config.follows(RaftConfigBuildTimeConfig.Live.JOBS) && capabilities.isPresent(Capability.SCHEDULER)
+        return config.makesLive(RaftConfigBuildTimeConfig.Live.JOBS) && capabilities.isPresent(Capability.SCHEDULER)
                 && capabilities.isMissing(Capability.QUARTZ);
     }
 
-    static boolean follow(RaftConfigBuildTimeConfig config, Capabilities capabilities) {
+    static boolean areLive(RaftConfigBuildTimeConfig config, Capabilities capabilities) {
         return areWanted(config, capabilities) && SchedulerInsides.areKnown();
     }
 
@@ -38,7 +38,7 @@ public final class LiveJobsProcessor {
     void beans(RaftConfigBuildTimeConfig config, Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans,
             BuildProducer<UnremovableBeanBuildItem> kept, BuildProducer<ReflectiveClassBuildItem> reflection,
             BuildProducer<NativeImageProxyDefinitionBuildItem> proxies) {
-        if (follow(config, capabilities)) {
+        if (areLive(config, capabilities)) {
             beans.produce(AdditionalBeanBuildItem.builder().addBeanClass(JOBS)
                     .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
             kept.produce(UnremovableBeanBuildItem.beanTypes(DotName.createSimple("io.quarkus.scheduler.Scheduler"),

@@ -31,13 +31,13 @@ public final class LivePoolsProcessor {
     private static final Map<String, Class<?>> SETTINGS = Map.of("min-size", Integer.class, "max-size", Integer.class,
             "acquisition-timeout", Duration.class);
 
-    private static boolean follow(RaftConfigBuildTimeConfig config, Capabilities capabilities) {
-        return config.follows(RaftConfigBuildTimeConfig.Live.POOLS) && capabilities.isPresent(Capability.AGROAL);
+    private static boolean areLive(RaftConfigBuildTimeConfig config, Capabilities capabilities) {
+        return config.makesLive(RaftConfigBuildTimeConfig.Live.POOLS) && capabilities.isPresent(Capability.AGROAL);
     }
 
     @BuildStep
     void bean(RaftConfigBuildTimeConfig config, Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
-        if (follow(config, capabilities)) {
+        if (areLive(config, capabilities)) {
             beans.produce(AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.runtime.platform.LivePools")
                     .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
         }
@@ -47,7 +47,7 @@ public final class LivePoolsProcessor {
     @BuildStep
     void settings(RaftConfigBuildTimeConfig config, Capabilities capabilities, ValidationPhaseBuildItem beans,
             BuildProducer<SettingBuildItem> settings) {
-        if (!follow(config, capabilities)) {
+        if (!areLive(config, capabilities)) {
             return;
         }
         for (BeanInfo pool : beans.getContext().beans().syntheticBeans().withBeanType(POOL)) {

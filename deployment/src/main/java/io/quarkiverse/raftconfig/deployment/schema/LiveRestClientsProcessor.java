@@ -34,7 +34,7 @@ public final class LiveRestClientsProcessor {
     @BuildStep(onlyIf = RaftConfigEnabled.class)
     void restClients(RaftConfigBuildTimeConfig config, Capabilities capabilities, CombinedIndexBuildItem index,
             BuildProducer<AnnotationsTransformerBuildItem> transformers, BuildProducer<AdditionalBeanBuildItem> beans) {
-        if (!config.follows(Live.REST_CLIENTS) || capabilities.isMissing(Capability.REST_CLIENT_REACTIVE)) {
+        if (!config.makesLive(Live.REST_CLIENTS) || capabilities.isMissing(Capability.REST_CLIENT_REACTIVE)) {
             return;
         }
         // Quarkus generates the classes of the clients. Those in the index are mocks.

@@ -31,7 +31,7 @@ public final class RestClientNamesProcessor {
     @BuildStep
     List<SettingBuildItem> settings(RaftConfigBuildTimeConfig config, ValidationPhaseBuildItem beans,
             CombinedIndexBuildItem index) {
-        if (!config.follows(RaftConfigBuildTimeConfig.Live.REST_CLIENTS)) {
+        if (!config.makesLive(RaftConfigBuildTimeConfig.Live.REST_CLIENTS)) {
             return List.of();
         }
         return clients(ConfigScoped.class, beans, index.getIndex()).flatMap(Client::settings).toList();

@@ -50,7 +50,7 @@ public final class SchemaProcessor {
         List<Declaration> declarations = new ArrayList<>();
         List<MappingRoot> roots = new ArrayList<>();
         LivePoints points = new LivePoints(beans.getContext().beans().collect(), staying, index.getComputingIndex(),
-                config.follows(Live.MAPPINGS));
+                config.makesLive(Live.MAPPINGS));
         for (InjectionPointInfo point : beans.getContext().getInjectionPoints()) {
             declarations.addAll(new InjectedDeclarations(point, constraints, points).all());
         }
@@ -71,7 +71,7 @@ public final class SchemaProcessor {
                 .noneMatch(it -> it.name().equals(plain.name()) && it.declaredIn().equals(plain.declaredIn())))
                 .forEach(declarations::add);
         declarations.addAll(
-                ExpressionDeclarations.ofAnnotations(index.getIndex(), LiveJobsProcessor.follow(config, capabilities)));
+                ExpressionDeclarations.ofAnnotations(index.getIndex(), LiveJobsProcessor.areLive(config, capabilities)));
         // Quarkus reads its own settings once, also if a bean gets new instances of their mapping.
         Predicate<Declaration> isOfPlatform = it -> it.name().startsWith(PLATFORM) && !it.has(Trait.SETTING)
                 && !it.has(Trait.OTHER_NAME);
@@ -93,13 +93,13 @@ public final class SchemaProcessor {
         String prefix = mapping.getPrefix();
         List<InjectionPointInfo> injecting = beans.getContext().getInjectionPoints().stream()
                 .filter(it -> LivePoints.injects(it, type, prefix)).toList();
-        List<InjectionPointInfo> following = injecting.stream().filter(it -> points.followsMapping(it, type, prefix)).toList();
-        boolean isAskedFor = following.stream().anyMatch(points::isAskedFor) || LiveValueProcessor.livePoints(beans)
+        List<InjectionPointInfo> livePoints = injecting.stream().filter(it -> points.isLiveMapping(it, type, prefix)).toList();
+        boolean isAskedFor = livePoints.stream().anyMatch(points::isAskedFor) || LiveValueProcessor.livePoints(beans)
                 .anyMatch(it -> it.value("mapping").asBoolean() && it.value("type").asString().equals(type.getName())
                         && it.value("name").asString().equals(prefix));
-        boolean live = isAskedFor || !following.isEmpty();
-        boolean isAlsoKept = live && (following.size() < injecting.size()
-                || following.stream().anyMatch(it -> points.isUnwatched(it) || (points.isAskedFor(it) && points.isAlsoKept(it)))
+        boolean live = isAskedFor || !livePoints.isEmpty();
+        boolean isAlsoKept = live && (livePoints.size() < injecting.size()
+                || livePoints.stream().anyMatch(it -> points.isUnwatched(it) || (points.isAskedFor(it) && points.isAlsoKept(it)))
                 || new ConfigCalls(index).looksUp(type));
         return MappedDeclarations.ofMapping(type, prefix, live, constraints).stream()
                 .map(it -> isAlsoKept ? it.with(Trait.ALSO_KEPT) : it)

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.deployment.live;
 
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -58,7 +59,6 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
-import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.Startup;
@@ -203,14 +203,14 @@ class ConfigScopedTest {
 
         assertThat(fragile.mode()).isEqualTo("fine");
         assertThat(produced.get()).isEqualTo("other");
-        assertThat(parts.stale().stream().map(StalePlace::description)).singleElement().asString()
+        assertThat(parts.rejections().stream().map(RejectedValues::description)).singleElement().asString()
                 .contains(Fragile.class.getName(), "IllegalStateException at").doesNotContain("the value");
 
         // and when the value is taken back, then nothing is created
         Object before = fragile.self();
         write("fragile.mode", "fine");
         assertThat(fragile.self()).isSameAs(before);
-        assertThat(parts.stale().stream().map(StalePlace::description)).isEmpty();
+        assertThat(parts.rejections().stream().map(RejectedValues::description)).isEmpty();
     }
 
     @Test
@@ -222,7 +222,7 @@ class ConfigScopedTest {
         Fragile.isDown = false;
 
         skipSecondsUntil(() -> fragile.mode().equals("later"));
-        assertThat(parts.stale().stream().map(StalePlace::description)).isEmpty();
+        assertThat(parts.rejections().stream().map(RejectedValues::description)).isEmpty();
     }
 
     @Test
@@ -235,7 +235,7 @@ class ConfigScopedTest {
 
         // when it has taken too long, then the other beans change
         skipSecondsUntil(() -> produced.get().equals("with the hang"));
-        assertThat(parts.stale().stream().map(StalePlace::description)).singleElement().asString()
+        assertThat(parts.rejections().stream().map(RejectedValues::description)).singleElement().asString()
                 .contains("has not ended within 30 seconds");
 
         // and it is not repeated while it hangs, and the correction arrives

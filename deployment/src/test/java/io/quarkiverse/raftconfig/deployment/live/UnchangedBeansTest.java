@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.deployment.live;
 
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -50,7 +51,6 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
 import io.quarkiverse.raftconfig.runtime.uses.OldValues;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
-import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 import io.quarkus.arc.All;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ClientProxy;
@@ -220,7 +220,7 @@ class UnchangedBeansTest {
         write(Changes.none().put("unfinished.key", "k"));
         write(Changes.none().remove("unfinished.key"));
         assertThat(unfinished.key()).isEqualTo("k");
-        assertThat(updates.stale().map(StalePlace::description)).singleElement().asString()
+        assertThat(updates.rejections().map(RejectedValues::description)).singleElement().asString()
                 .contains(Unfinished.class.getName());
         write(Changes.none().put("unfinished.key", "k"));
     }

@@ -131,17 +131,17 @@ public final class WiredNode {
                 .withInterceptors(reads).withDefaultValues(deployment.defaults()).build();
         ClassLoader application = getClass().getClassLoader();
         DeclaredValues values = new DeclaredValues(schema, config, ConfigRecipe.PLAIN, VALIDATOR, application);
-        Dependents readers = new Dependents(schema, config, source, reads.reads(), List::of);
+        Dependents dependents = new Dependents(schema, config, source, reads.reads(), List::of);
         LiveParts parts = new LiveParts(shown::now, loop::execute,
                 new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY));
-        Readers keepers = new Readers(schema, reads.reads(), readers, parts,
+        Readers readers = new Readers(schema, reads.reads(), dependents, parts,
                 new Readers.Start(shown.now().hypothetical(), Set.of(), false));
-        PropertyUses uses = new PropertyUses(schema, reads.reads(), readers, names, profiles, parts, keepers);
+        PropertyUses uses = new PropertyUses(schema, reads.reads(), dependents, readers, names, profiles);
         HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN,
                 application);
-        OldValues oldValues = new OldValues(schema, uses, keepers, reads.reads(), hypothetical, shown::now);
+        OldValues oldValues = new OldValues(schema, dependents, readers, reads.reads(), hypothetical, shown::now);
         uses.startHasEnded(loop::execute);
-        NextStart start = new NextStart(schema, uses, hypothetical, values, ConfigValidator.EMPTY);
+        NextStart start = new NextStart(schema, dependents, hypothetical, values, ConfigValidator.EMPTY);
         LocalChecks checks = new LocalChecks(schema, uses, values, start, profile -> true, true);
         Usages usages = new Usages(schema, uses, oldValues, new Shadows(config, source), names);
         Build build = new Build(deployment.name(), schema.fingerprint(), profiles);

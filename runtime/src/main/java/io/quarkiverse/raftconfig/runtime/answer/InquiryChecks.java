@@ -14,13 +14,13 @@ import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
-import io.quarkiverse.raftconfig.runtime.source.StalePlace;
+import io.quarkiverse.raftconfig.runtime.uses.Usages;
 import io.quarkiverse.raftconfig.writes.StartAfterWrite;
 
 /**
@@ -118,14 +118,14 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
     }
 
     /** How the application uses each name now. */
-    SortedMap<String, Finding> findingsNow(List<StalePlace> stale) {
+    SortedMap<String, Finding> findingsNow(List<RejectedValues> stale) {
         SortedMap<String, Finding> findings = new TreeMap<>();
         HypotheticalState stored = usages.oldValues().after(List.of());
         inquiry.names().filter(this::isActive).forEach(name -> findings.put(name, finding(name, stored, stale)));
         return findings;
     }
 
-    private Finding finding(String name, HypotheticalState stored, List<StalePlace> stale) {
+    private Finding finding(String name, HypotheticalState stored, List<RejectedValues> stale) {
         if (usages.names().isProtected(name)) {
             return new Finding(Usage.UNUSED, false, hasName ? PROTECTED : null, PROTECTED, false, List.of());
         }

@@ -30,8 +30,8 @@ import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 
 /**
  * The application on this node, as other nodes ask it (ADR 0104). Thread-safe. {@link #judge} takes these steps, and
@@ -124,7 +124,7 @@ public final class LocalApplication implements Application {
             return CompletableFuture.completedFuture(
                     new Reply.Checked(List.of(), Verdict.NONE, checks.describe()));
         } else if (checks.inquiry().topic() == Inquiry.Topic.USAGE) {
-            return CompletableFuture.completedFuture(accepted(new Verdict(isRecent, checks.findingsNow(parts.stale()))));
+            return CompletableFuture.completedFuture(accepted(new Verdict(isRecent, checks.findingsNow(parts.rejections()))));
         }
         List<Violation> problems = checks.problemsOfValues(encryption.clear(node.state()));
         if (!problems.stream().allMatch(checks::isOfPlaceholder)) {

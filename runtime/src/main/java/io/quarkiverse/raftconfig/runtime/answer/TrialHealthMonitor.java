@@ -96,7 +96,7 @@ public final class TrialHealthMonitor {
 
         @Override
         public @Nullable String problem(Phase phase) {
-            long stale = values.stale().count();
+            long stale = values.rejections().count();
             if (phase == Phase.BEFORE) {
                 usual = stale;
             }

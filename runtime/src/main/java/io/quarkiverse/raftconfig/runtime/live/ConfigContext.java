@@ -28,10 +28,10 @@ import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.runtime.source.Inputs;
-import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.arc.InjectableContext;
@@ -49,7 +49,7 @@ public final class ConfigContext implements InjectableContext {
 
     private final Replaced replaced = new Replaced();
     private final StayingBeans staying = new StayingBeans();
-    private final LastingCode copies = new LastingCode(this);
+    private final LastingCode lastingCode = new LastingCode(this);
     private final Map<Contextual<?>, Lock> firstCreations = new ConcurrentHashMap<>();
     /** How many threads run a round. Usually none does, and a call does not need {@link #OF_THREAD}. */
     private final AtomicInteger rounds = new AtomicInteger();
@@ -82,6 +82,11 @@ public final class ConfigContext implements InjectableContext {
         listingBeans = identifiers;
     }
 
+    /** @param packages of the application's own classes. {@code keptBy} names those rather than a library */
+    public void applicationHas(Set<String> packages) {
+        lastingCode.applicationHas(packages);
+    }
+
     /** Called while {@code bean} is created. SmallRye Config lists names from a cache, so only the build can find that out. */
     void recordListing(InjectableBean<?> bean) {
         if (listingBeans.contains(bean.getIdentifier())) {
@@ -98,8 +103,8 @@ public final class ConfigContext implements InjectableContext {
         return config;
     }
 
-    LastingCode copies() {
-        return copies;
+    LastingCode lastingCode() {
+        return lastingCode;
     }
 
     /**
@@ -108,7 +113,7 @@ public final class ConfigContext implements InjectableContext {
      * @param isDependent whether the result belongs to the bean that injects it
      */
     <T extends @Nullable Object> T copying(String place, boolean isDependent, Callable<T> code) throws Exception {
-        return isDependent && copies.isInFollowingCreation() ? code.call() : copies.by(place, code);
+        return isDependent && lastingCode.isInLiveCreation() ? code.call() : lastingCode.by(place, code);
     }
 
     /**
@@ -122,7 +127,7 @@ public final class ConfigContext implements InjectableContext {
         return running == null ? null : running.heldConfig(into, creation());
     }
 
-    void followSoon() {
+    void updateSoon() {
         var unused = catchUp.get();
     }
 
@@ -134,8 +139,8 @@ public final class ConfigContext implements InjectableContext {
         }
         Round round = round();
         Slot slot = round == null ? slots.get(bean) : round.slotOf((InjectableBean<?>) bean);
-        if (slot != null && copies.areMade() && slot.used() != null) {
-            copies.called(slot.used());
+        if (slot != null && lastingCode.isRunning() && slot.used() != null) {
+            lastingCode.called(slot.used());
         }
         return slot == null ? null : (T) slot.handOut();
     }
@@ -164,7 +169,7 @@ public final class ConfigContext implements InjectableContext {
                 Round round = Round.ofFirstInstance(bean, slots, config);
                 publish(round, run(round));
                 // A change may have come while the bean had no slot.
-                followSoon();
+                updateSoon();
             }
         } finally {
             lock.unlock();
@@ -177,7 +182,7 @@ public final class ConfigContext implements InjectableContext {
      * @param begun the round to continue, from {@link #giveUpSlowRound}; null for a new one
      * @return false if the round was given up
      */
-    boolean follow(@Nullable Round begun) {
+    boolean update(@Nullable Round begun) {
         LiveConfig from = Objects.requireNonNull(config);
         for (Round round = begun != null ? begun : Round.ofChange(slots, from);; round = Round.ofChange(slots, from)) {
             replacing = round;
@@ -235,7 +240,7 @@ public final class ConfigContext implements InjectableContext {
                     unused.add(old.used());
                 }
                 if (old.used() != null && slot.used() == null) {
-                    RaftConfigLog.LOG.instanceLost(Objects.requireNonNull(slot.failed()).stale().toString());
+                    RaftConfigLog.LOG.instanceLost(Objects.requireNonNull(slot.failed()).failure().toString());
                 }
             }
         });
@@ -243,9 +248,9 @@ public final class ConfigContext implements InjectableContext {
         unused.forEach(replaced::add);
         SeenState state = round.state();
         after.forEach((bean, slot) -> {
-            Failure stale = slot.stale();
-            if (stale != null && state != null && stale != before.getOrDefault(bean, Slot.EMPTY).stale()) {
-                stale.log(state);
+            Failure failure = slot.failure();
+            if (failure != null && state != null && failure != before.getOrDefault(bean, Slot.EMPTY).failure()) {
+                failure.log(state);
             }
         });
         return true;
@@ -260,7 +265,7 @@ public final class ConfigContext implements InjectableContext {
 
     /** Called once a second. Returns whether it is time to repeat a creation that has failed. */
     boolean countDownToRetries() {
-        List<Slot.Failed> failures = slots.values().stream().filter(it -> it.stale() != null)
+        List<Slot.Failed> failures = slots.values().stream().filter(it -> it.failure() != null)
                 .map(it -> Objects.requireNonNull(it.failed())).toList();
         failures.forEach(it -> it.secondsLeft().updateAndGet(left -> Math.max(0, left - 1)));
         return failures.stream().anyMatch(Slot.Failed::isDue);
@@ -273,7 +278,7 @@ public final class ConfigContext implements InjectableContext {
 
     /** Whether one of the methods that are called once a second may have something to do. */
     boolean hasWork() {
-        return !replaced.isEmpty() || stale().findAny().isPresent();
+        return !replaced.isEmpty() || failures().findAny().isPresent();
     }
 
     private Stream<Creation> used() {
@@ -288,12 +293,12 @@ public final class ConfigContext implements InjectableContext {
         return used().filter(which).flatMap(it -> Stream.ofNullable(it.inputs));
     }
 
-    Stream<Failure> stale() {
-        return slots.values().stream().flatMap(it -> Stream.ofNullable(it.stale()));
+    Stream<Failure> failures() {
+        return slots.values().stream().flatMap(it -> Stream.ofNullable(it.failure()));
     }
 
-    Stream<StalePlace> stalePlaces(SeenState state) {
-        return slots.values().stream().flatMap(it -> Stream.ofNullable(it.stalePlace(state)));
+    Stream<RejectedValues> rejections(SeenState state) {
+        return slots.values().stream().flatMap(it -> Stream.ofNullable(it.rejection(state)));
     }
 
     /** The bean that this thread creates now; null if there is none. */

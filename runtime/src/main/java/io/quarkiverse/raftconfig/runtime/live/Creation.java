@@ -24,7 +24,7 @@ final class Creation {
     private static final AtomicLong ENDED = new AtomicLong();
 
     final InjectableBean<Object> bean;
-    /** Whether the bean follows only because of the setting {@code live}. */
+    /** Whether the bean is live only because of the setting {@code live}. */
     final boolean isMadeLive;
     /** Null if the configuration was not complete yet. */
     final @Nullable Inputs inputs;

@@ -4,11 +4,11 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
-import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 
-/** A bean or setting that can't use the present values. It stays the same object as long as the same values fail. */
+/** Why a bean or setting can't use the present values. It stays the same object as long as the same values fail. */
 final class Failure {
     private final String owner;
     private final String reason;
@@ -31,9 +31,9 @@ final class Failure {
                 .findFirst().map(it -> " at " + it).orElse("");
     }
 
-    /** @param rejected the names whose present values it does not use */
-    StalePlace place(Set<String> rejected) {
-        return new StalePlace(owner, reason, null, rejected);
+    /** @param names without profiles, whose present values it does not use */
+    RejectedValues rejecting(Set<String> names) {
+        return new RejectedValues(owner, reason, names);
     }
 
     void log(SeenState state) {

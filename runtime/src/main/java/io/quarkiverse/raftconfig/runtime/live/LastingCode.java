@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.live;
 
+import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -7,37 +8,39 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.spi.Bean;
 
+import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
-import io.quarkiverse.raftconfig.runtime.uses.Copy;
-import io.quarkiverse.raftconfig.runtime.uses.Readers;
 import io.quarkiverse.raftconfig.runtime.source.Inputs;
+import io.quarkiverse.raftconfig.runtime.uses.Copy;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.InjectableBean;
+import io.quarkus.runtime.Application;
 
 /**
- * Notes what code has seen whose results last until a restart: the start of the application, and the code with {@link MayCopy}.
- * Such code may keep the values of a mapping or bean that the setting {@code live} has made follow, so each of its calls
- * becomes a {@link Copy}. Thread-safe.
+ * Watches code whose results last until a restart: the start of the application, and the code with {@link MayCopy}. Such code
+ * may
+ * keep what it gets from a live mapping or bean, so each of its calls becomes a {@link Copy}. Thread-safe.
+ * <p>
+ * The build knows which code that is, which classes belong to the application, and which names each method of a mapping
+ * returns.
+ * The call stack only shows what ArC does not pass on: the method of a proxy that was called, and its caller.
  */
 final class LastingCode {
-    /** Classes that only pass a call on. */
-    private static final Pattern PASSING = Pattern.compile(
-            "(java|jdk|io\\.smallrye\\.(config|common)|io\\.quarkus\\.arc|io\\.quarkiverse\\.raftconfig\\.runtime(?!\\.(platform|schema)))\\..*");
     private static final ThreadLocal<@Nullable Copier> OF_THREAD = new ThreadLocal<>();
 
     private final ConfigContext context;
     /** How many threads run such code, and one for the start. Usually none does, and a call needs only this. */
     private final AtomicInteger copiers = new AtomicInteger(1);
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+    private volatile Set<String> applicationPackages = Set.of();
     private volatile boolean isStarting = true;
     /** Null before the first observer of the start: until then, the application has no threads of its own. */
     private volatile @Nullable Thread starter;
@@ -67,13 +70,17 @@ final class LastingCode {
      */
     void startsOnThisThread(LiveConfig running, boolean allReads) {
         starter = Thread.currentThread();
-        Map<String, String> lookedUp = running.keepers().placesOfUnknownLifetime();
+        Map<String, String> lookedUp = running.schema().placesOfUnknownLifetime();
         running.reads().onRead(name -> {
-            String place = lookedUp.containsKey(name) ? lookedUp.get(name) : allReads && areMade() ? place() : null;
-            if (place != null && !running.keepers().hasRead(name) && !isCreatingProxy()) {
-                running.keepers().addRead(name, copy(place, name::equals, running.state().get().hypothetical(), running));
+            String place = lookedUp.containsKey(name) ? lookedUp.get(name) : allReads && isRunning() ? place() : null;
+            if (place != null && !running.readers().hasRead(name) && !isCreatingProxy()) {
+                running.readers().addRead(name, copy(place, name::equals, running.state().get().hypothetical(), running));
             }
         });
+    }
+
+    void applicationHas(Set<String> packages) {
+        applicationPackages = packages;
     }
 
     /** Hands over the calls so far, and from now on each new one. */
@@ -136,13 +143,13 @@ final class LastingCode {
         return stack().walk(frames -> frames.anyMatch(it -> it.getDeclaringClass() == type));
     }
 
-    /** Whether this thread creates a bean that follows, and no code whose result lasts has begun since. */
-    boolean isInFollowingCreation() {
+    /** Whether this thread creates a live bean, and no code whose result lasts has begun since. */
+    boolean isInLiveCreation() {
         return context.creation() != null && place() == null;
     }
 
     /** False if no thread runs such code. */
-    boolean areMade() {
+    boolean isRunning() {
         return copiers.get() > 0;
     }
 
@@ -158,7 +165,7 @@ final class LastingCode {
         if (running != null) {
             add(call, used, false, running);
             // The names are held now, and a round may have replaced that instance meanwhile.
-            context.followSoon();
+            context.updateSoon();
         }
     }
 
@@ -176,9 +183,17 @@ final class LastingCode {
         return isStarting && (thread == null || thread == Thread.currentThread());
     }
 
-    private static String caller() {
-        return stack().walk(frames -> frames.filter(it -> !isOfProxy(it) && !PASSING.matcher(it.getClassName()).matches())
-                .map(it -> it.getClassName() + "#" + it.getMethodName() + "()").findFirst().orElse("a call"));
+    /** The innermost method of the application. If only libraries are at work, the method that has asked for the value. */
+    private String caller() {
+        List<StackFrame> callers = stack().walk(frames -> frames.dropWhile(it -> !givesValues(it))
+                .takeWhile(it -> it.getDeclaringClass() != Application.class).filter(it -> !givesValues(it)).toList());
+        return callers.stream().filter(it -> applicationPackages.contains(it.getDeclaringClass().getPackageName())).findFirst()
+                .or(() -> callers.stream().findFirst()).map(it -> it.getClassName() + "#" + it.getMethodName() + "()")
+                .orElse("a call");
+    }
+
+    private static boolean givesValues(StackFrame frame) {
+        return isOfProxy(frame) || Config.class.isAssignableFrom(frame.getDeclaringClass());
     }
 
     /** The scope is not asked for a method, but the proxy that asks it is on the stack. */
@@ -196,7 +211,7 @@ final class LastingCode {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     }
 
-    private static boolean isOfProxy(StackWalker.StackFrame frame) {
+    private static boolean isOfProxy(StackFrame frame) {
         return ClientProxy.class.isAssignableFrom(frame.getDeclaringClass());
     }
 
@@ -206,9 +221,9 @@ final class LastingCode {
         HypotheticalState seen = isEarly || used.inputs == null ? running.held().atStart() : used.inputs.state();
         String place = Creation.isMapping(call.bean) ? call.place
                 : call.place + ", which has called " + Creation.describe(call.bean);
-        Readers keepers = running.keepers();
-        keepers.addCall(copy(place, name -> Name.isBelow(call.prefix, name)
-                && inputs.stream().anyMatch(it -> it.include(name) || (it.lists(name) && keepers.mayBeElement(name))), seen,
+        running.readers().addCall(copy(place, name -> Name.isBelow(call.prefix, name)
+                && inputs.stream().anyMatch(it -> it.include(name) || (it.lists(name) && running.schema().mayBeElement(name))),
+                seen,
                 running));
     }
 

@@ -8,23 +8,24 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
-import io.quarkiverse.raftconfig.runtime.uses.HeldValues;
-import io.quarkiverse.raftconfig.runtime.uses.Readers;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.Inputs;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.runtime.source.SeenReads;
+import io.quarkiverse.raftconfig.runtime.uses.HeldValues;
+import io.quarkiverse.raftconfig.runtime.uses.Readers;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
- * The complete configuration of an application that has a node.
+ * What live beans and settings need of the application's complete configuration.
  *
  * @param state what {@code source} shows
  * @param application loads the application's classes
  */
-public record LiveConfig(RaftConfigSource source, Supplier<SeenState> state, LiveValues values, SeenReads reads,
-        Readers keepers, HeldValues held, ClassLoader application) {
-    /** @param isMadeLive whether the work follows only because of the setting {@code live}, and so gets the held values */
+public record LiveConfig(RaftConfigSource source, Supplier<SeenState> state, LiveValues values, Schema schema, SeenReads reads,
+        Readers readers, HeldValues held, ClassLoader application) {
+    /** @param isMadeLive whether the work is live only because of the setting {@code live}, and so gets the held values */
     Inputs newInputs(boolean isMadeLive) {
         return new Inputs(source, isMadeLive ? held::in : newest -> newest);
     }

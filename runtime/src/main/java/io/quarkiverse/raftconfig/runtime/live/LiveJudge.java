@@ -32,14 +32,14 @@ public class LiveJudge implements Judge {
         if (isSlow) {
             return "is still creating " + ConfigContext.ofApplication().creating();
         }
-        Set<Failure> stale = updates.failures();
+        Set<Failure> failures = updates.failures();
         if (phase != Phase.TRYING) {
-            usual = Set.copyOf(stale);
+            usual = Set.copyOf(failures);
         }
-        stale.removeAll(usual);
-        return stale.isEmpty() ? null
+        failures.removeAll(usual);
+        return failures.isEmpty() ? null
                 : "can't use the new values in "
-                        + stale.stream().map(Failure::toString).sorted().collect(Collectors.joining(", "));
+                        + failures.stream().map(Failure::toString).sorted().collect(Collectors.joining(", "));
     }
 
     @Override

@@ -23,14 +23,14 @@ import io.quarkus.arc.SyntheticCreationalContext;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.SmallRyeConfig;
 
-/** A mapping that follows is a {@link ConfigScoped} bean. So ArC generates its proxy, and it changes with the other beans. */
+/** A live mapping is a {@link ConfigScoped} bean. So ArC generates its proxy, and it changes with the other beans. */
 public final class LiveMappings {
     /** The parameters of the synthetic beans. */
     public static final String TYPE = "type";
     public static final String PREFIX = "prefix";
     /** Pairs of the name of a method, and the prefix of the names that it returns. */
     public static final String METHODS = "methods";
-    /** Whether the mapping also follows in beans of other scopes. */
+    /** Whether the mapping is also live in beans of other scopes. */
     public static final String EVERYWHERE = "everywhere";
 
     static final Newest ASKED_FOR = new NewestLiteral(false);

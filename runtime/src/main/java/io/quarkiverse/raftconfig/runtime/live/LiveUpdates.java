@@ -22,9 +22,9 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.runtime.source.LivePart;
-import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.arc.ManagedContext;
@@ -40,14 +40,14 @@ public class LiveUpdates implements LivePart {
     private static final int START_SECONDS_MAX = 10;
 
     private final ConfigContext context = ConfigContext.ofApplication();
-    private final List<FollowedSetting<?>> settings = new CopyOnWriteArrayList<>();
+    private final List<LiveSetting<?>> settings = new CopyOnWriteArrayList<>();
     /** For the settings and for {@link #eachSecond}. A setting may block it briefly. */
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> thread("live", task));
     /** For constructors and disposers, which may block. */
     private final ExecutorService workers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, THREAD_SECONDS, TimeUnit.SECONDS,
             new SynchronousQueue<>(), task -> thread("beans", task));
     /** Guarded by this, like the next three. */
-    private boolean isFollowing;
+    private boolean isUpdating;
     private boolean isTicking;
     /** Completed by the round that runs now. */
     private @Nullable CompletableFuture<Void> running;
@@ -77,23 +77,23 @@ public class LiveUpdates implements LivePart {
      * @param hasSetting whether the application has the setting {@code live}
      */
     public void startsOnThisThread(LiveConfig config, boolean hasSetting) {
-        context.copies().startsOnThisThread(config, hasSetting);
+        context.lastingCode().startsOnThisThread(config, hasSetting);
     }
 
     /**
      * Called before the application's own observers of the start.
      *
-     * @param allMappings whether each injected mapping follows, and not only those of {@link ConfigScoped} beans
+     * @param allMappings whether each injected mapping is live, and not only those of {@link ConfigScoped} beans
      */
     public void begin(LiveConfig config, boolean allMappings) {
         context.use(config, this::catchUp);
         Arc.container().select(LiveExtension.class)
-                .forEach(part -> part.start().forEach(it -> settings.add(new FollowedSetting<>(it))));
-        followSettings();
+                .forEach(part -> settings.addAll(part.start()));
+        updateSettings();
         // Replaces what was created before the configuration was complete.
-        inRequest(() -> context.follow(null));
+        inRequest(() -> context.update(null));
         beans(it -> allMappings && Creation.isMapping(it) && Creation.isMadeLive(it)).forEach(context::createFirst);
-        context.copies().begin(config);
+        context.lastingCode().begin(config);
     }
 
     /**
@@ -103,10 +103,10 @@ public class LiveUpdates implements LivePart {
      * @throws RuntimeException if a bean with the annotation can't be created
      */
     public void complete(boolean all) {
-        context.copies().startHasEnded();
+        context.lastingCode().startHasEnded();
         inRequest(() -> beans(Creation::isAnnotated).forEach(context::require));
         synchronized (this) {
-            isFollowing = true;
+            isUpdating = true;
         }
         List<InjectableBean<?>> others = beans(it -> all && !Creation.isMapping(it) && !Creation.isAnnotated(it));
         CompletableFuture.runAsync(() -> inRequest(() -> others.forEach(context::createFirst)), workers)
@@ -134,9 +134,9 @@ public class LiveUpdates implements LivePart {
         }
     }
 
-    /** Completes when everything has followed the state that is the newest now, or has failed to. Never blocks. */
+    /** Completes when everything uses the state that is the newest now, or has failed to. Never blocks. */
     public synchronized CompletableFuture<Void> catchUp() {
-        if (!isFollowing) {
+        if (!isUpdating) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> beans = waiting == null ? new CompletableFuture<>() : waiting;
@@ -145,12 +145,12 @@ public class LiveUpdates implements LivePart {
             beginRound();
         }
         return settings.isEmpty() ? beans
-                : CompletableFuture.allOf(beans, CompletableFuture.runAsync(this::followSettings, timer));
+                : CompletableFuture.allOf(beans, CompletableFuture.runAsync(this::updateSettings, timer));
     }
 
-    private void followSettings() {
+    private void updateSettings() {
         SeenState state = config().newest();
-        settings.forEach(it -> it.follow(config(), state));
+        settings.forEach(it -> it.update(config(), state));
     }
 
     private synchronized void beginRound() {
@@ -165,7 +165,7 @@ public class LiveUpdates implements LivePart {
     private void runRound(@Nullable Round begun) {
         AtomicBoolean hasEnded = new AtomicBoolean(true);
         try {
-            inRequest(() -> hasEnded.set(context.follow(begun)));
+            inRequest(() -> hasEnded.set(context.update(begun)));
         } finally {
             if (hasEnded.get()) {
                 endRound().complete(null);
@@ -180,13 +180,13 @@ public class LiveUpdates implements LivePart {
     }
 
     private synchronized void inBackground(Runnable work) {
-        if (isFollowing) {
+        if (isUpdating) {
             workers.execute(work);
         }
     }
 
     private synchronized void keepTicking() {
-        if (isFollowing && !isTicking && (running != null || context.hasWork())) {
+        if (isUpdating && !isTicking && (running != null || context.hasWork())) {
             isTicking = true;
             var unused = timer.schedule(this::tick, 1, TimeUnit.SECONDS);
         }
@@ -217,19 +217,19 @@ public class LiveUpdates implements LivePart {
 
     /** After {@link #stop}, they stay for {@link #destroyBeans}. */
     private synchronized void destroyUnused() {
-        List<Creation> unused = isFollowing ? context.takeUnused() : List.of();
+        List<Creation> unused = isUpdating ? context.takeUnused() : List.of();
         if (!unused.isEmpty()) {
             workers.execute(() -> unused.forEach(Creation::destroy));
         }
     }
 
     @Override
-    public CompletableFuture<Void> follow(SeenState state) {
+    public CompletableFuture<Void> update(SeenState state) {
         return catchUp();
     }
 
     @Override
-    public boolean follows(String name) {
+    public boolean rereads(String name) {
         return Stream.concat(context.inputs(it -> true), settings.stream().flatMap(it -> Stream.ofNullable(it.inputs())))
                 .anyMatch(it -> it.include(name));
     }
@@ -240,10 +240,10 @@ public class LiveUpdates implements LivePart {
     }
 
     @Override
-    public Stream<StalePlace> stale() {
+    public Stream<RejectedValues> rejections() {
         SeenState state = config().state().get();
-        return Stream.concat(context.stalePlaces(state),
-                settings.stream().flatMap(it -> Stream.ofNullable(it.stalePlace(state))));
+        return Stream.concat(context.rejections(state),
+                settings.stream().flatMap(it -> Stream.ofNullable(it.rejection(state))));
     }
 
     @Override
@@ -252,13 +252,13 @@ public class LiveUpdates implements LivePart {
     }
 
     Set<Failure> failures() {
-        return Stream.concat(context.stale(), settings.stream().flatMap(it -> Stream.ofNullable(it.stale())))
+        return Stream.concat(context.failures(), settings.stream().flatMap(it -> Stream.ofNullable(it.failure())))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** From now on, nothing changes. */
     public synchronized void stop() {
-        isFollowing = false;
+        isUpdating = false;
         timer.shutdown();
         workers.shutdown();
         Stream.of(running, waiting).filter(Objects::nonNull).forEach(it -> it.complete(null));

@@ -30,7 +30,7 @@ public @interface MayCopy {
     @Nonbinding
     String place() default "";
 
-    /** Whether the result belongs to the bean that injects it. If that bean follows changes, so does the result. */
+    /** Whether the result belongs to the bean that injects it. If that bean is live, so is the result. */
     @Nonbinding
     boolean dependent() default false;
 
@@ -67,7 +67,7 @@ public @interface MayCopy {
         void construct(InvocationContext call) {
             if (isShared()) {
                 // Its injections and initializers come after the constructor, and can't be intercepted.
-                ConfigContext.ofApplication().copies().creationBegins(bean);
+                ConfigContext.ofApplication().lastingCode().creationBegins(bean);
             }
             try {
                 proceed(call);
@@ -85,7 +85,7 @@ public @interface MayCopy {
                 proceed(call);
             } finally {
                 if (isShared()) {
-                    ConfigContext.ofApplication().copies().creationEnds(bean);
+                    ConfigContext.ofApplication().lastingCode().creationEnds(bean);
                 }
             }
         }

@@ -8,9 +8,9 @@ import jakarta.enterprise.inject.CreationException;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.runtime.source.Inputs;
-import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 
 /**
  * What the scope has of one bean.
@@ -26,7 +26,7 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
      * @param times how often the same values have failed
      * @param secondsLeft until the next attempt
      */
-    record Failed(Creation creation, Failure stale, int times, AtomicInteger secondsLeft) {
+    record Failed(Creation creation, Failure failure, int times, AtomicInteger secondsLeft) {
         /** A creation that hangs is not repeated: each attempt would keep a thread. */
         boolean isDue() {
             return secondsLeft.get() <= 0 && !creation.isRunning();
@@ -48,38 +48,38 @@ record Slot(@Nullable Creation used, @Nullable Failed failed) {
     }
 
     /** @param isRetry whether the same values have failed before */
-    Slot withFailure(Creation failure, String reason, boolean isRetry) {
+    Slot withFailure(Creation creation, String reason, boolean isRetry) {
         Failed before = isRetry ? failed : null;
         int times = before == null ? 1 : before.times + 1;
-        return new Slot(used, new Failed(failure,
-                before == null ? new Failure(Creation.describe(failure.bean), reason) : before.stale, times,
+        return new Slot(used, new Failed(creation,
+                before == null ? new Failure(Creation.describe(creation.bean), reason) : before.failure, times,
                 new AtomicInteger((int) Math.min(RETRY_SECONDS_MAX, Math.pow(2, times)))));
     }
 
     /** Null unless the instance has older values than it should. A bean without an instance throws at each call instead. */
     @Nullable
-    Failure stale() {
-        return used == null || failed == null ? null : failed.stale;
+    Failure failure() {
+        return used == null || failed == null ? null : failed.failure;
     }
 
     /**
-     * As {@link #stale}, but also for a bean without an instance that has read a stored value: it may be the cause. Not for
+     * As {@link #failure}, but also for a bean without an instance that has read a stored value: it may be the cause. Not for
      * such a REST client, whose values are checked when they are written: many have no address, and are never called.
      */
     @Nullable
-    StalePlace stalePlace(SeenState state) {
+    RejectedValues rejection(SeenState state) {
         if (failed == null || (used == null && Creation.isRestClient(failed.creation.bean))) {
             return null;
         }
         Set<String> rejected = Inputs.rejected(used == null ? List.of() : used.allInputs(), failed.creation.allInputs(), state);
-        return used == null && rejected.isEmpty() ? null : failed.stale.place(rejected);
+        return used == null && rejected.isEmpty() ? null : failed.failure.rejecting(rejected);
     }
 
     /** What a call of a bean without an instance throws: the same as with another scope. */
     RuntimeException missing() {
-        Throwable failure = failed == null ? null : failed.creation.failure();
-        return failure instanceof RuntimeException unchecked ? unchecked
+        Throwable cause = failed == null ? null : failed.creation.failure();
+        return cause instanceof RuntimeException unchecked ? unchecked
                 : new CreationException("A @ConfigScoped bean has no instance: "
-                        + (failed == null ? "the application has stopped" : failed.stale), failure);
+                        + (failed == null ? "the application has stopped" : failed.failure), cause);
     }
 }

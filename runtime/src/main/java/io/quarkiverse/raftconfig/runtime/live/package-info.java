@@ -1,5 +1,5 @@
 /**
- * Beans and settings of other extensions that follow changes (ADR 0098).
+ * Beans and settings of other extensions that get new values while the application runs (ADR 0098).
  * {@link io.quarkiverse.raftconfig.runtime.live.LiveUpdates}
  * has the threads; {@link io.quarkiverse.raftconfig.runtime.live.ConfigContext} has the instances of the beans.
  */

@@ -25,10 +25,10 @@ final class LiveJob {
 
     /** The scheduler looks for due jobs once a second, and ignores smaller units. */
     private static final Duration TICK = Duration.ofSeconds(1);
-    /** After that, the job is reported as one that has not followed. */
+    /** After that, the job is reported as one that can't use the new values. */
     private static final int CHANGE_SECONDS_MAX = 10;
 
-    /** The attributes that follow, without expressions. A job that is off has neither {@code cron} nor {@code every}. */
+    /** The live attributes, without expressions. A job that is off has neither {@code cron} nor {@code every}. */
     record Times(String cron, @Nullable Duration every, String timeZone, String overdueGracePeriod) {
 
         static final Times OFF = new Times("", null, "", "");

@@ -108,11 +108,11 @@ public class LiveRestClients implements ExtensionStart {
         return new Step("the REST client " + type.getName(), expected, work, name -> false);
     }
 
-    /** The interface of a bean that Quarkus has generated, if it follows. */
+    /** The interface of a bean that Quarkus has generated, if it is live. */
     private static Stream<Class<?>> interfaces(Bean<?> bean) {
-        boolean follows = bean.getScope() == ConfigScoped.class && bean.getQualifiers().contains(RestClient.LITERAL)
+        boolean isLive = bean.getScope() == ConfigScoped.class && bean.getQualifiers().contains(RestClient.LITERAL)
                 && ((InjectableBean<?>) bean).getKind() == InjectableBean.Kind.CLASS;
-        return !follows ? Stream.empty()
+        return !isLive ? Stream.empty()
                 : Stream.of(bean.getBeanClass().getInterfaces()).filter(it -> it.isAnnotationPresent(RegisterRestClient.class));
     }
 

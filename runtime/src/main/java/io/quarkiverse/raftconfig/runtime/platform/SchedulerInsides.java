@@ -60,7 +60,7 @@ public final class SchedulerInsides {
         return List.of(SCHEDULER, BASE, TASK, TRIGGER, Scheduled.class.getName());
     }
 
-    /** Whether this version of Quarkus has these members. If not, the build lets no job follow. */
+    /** Whether this version of Quarkus has these members. If not, the build makes no job live. */
     public static boolean areKnown() {
         try {
             var unused = new Members();

@@ -21,11 +21,11 @@ final class AffectedNames {
     private final Set<String> removed = new HashSet<>();
     private final Set<String> revealed = new TreeSet<>();
 
-    AffectedNames(List<Change> changes, Dependents readers) {
+    AffectedNames(List<Change> changes, Dependents dependents) {
         for (Change change : changes) {
             String name = Name.of(change.name()).withoutProfile();
             written.put(name, change.name());
-            for (String reader : readers.of(name)) {
+            for (String reader : dependents.of(name)) {
                 written.putIfAbsent(reader, change.name());
                 indirect.add(reader);
             }
@@ -38,7 +38,7 @@ final class AffectedNames {
             }
         }
         // A removal reveals what the stored value has hidden.
-        removed.stream().filter(it -> !readers.inputs(it).all().isEmpty()).forEach(indirect::add);
+        removed.stream().filter(it -> !dependents.inputs(it).all().isEmpty()).forEach(indirect::add);
     }
 
     Set<String> names() {

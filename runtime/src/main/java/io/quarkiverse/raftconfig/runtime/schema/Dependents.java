@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
- * For a stored name, what else reads it: other properties, through expressions, fallbacks and relocations, and steps of
+ * What depends on a stored name: other properties, through expressions, fallbacks and relocations, and steps of
  * extensions. This is recorded, see {@link References}. Only {@link #refresh} may block. Thread-safe.
  */
 public final class Dependents {
@@ -36,14 +36,16 @@ public final class Dependents {
     /** Only of properties that have any. */
     private final Map<String, References.Inputs> inputs = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> byInput = new ConcurrentHashMap<>();
-    private final List<GlobReader> ofGlobs = new CopyOnWriteArrayList<>();
+    private final List<OfGlob> ofGlobs = new CopyOnWriteArrayList<>();
     private volatile List<RecordedStep> steps = List.of();
     private volatile List<ExtensionStart.MappingRule<?>> rules = List.of();
+    private volatile BiConsumer<String, Set<String>> found = (property, names) -> {
+    };
     private boolean hasDeclared;
     private volatile boolean isRefreshing;
     private volatile boolean hasExtensions;
 
-    private record GlobReader(Predicate<String> reads, String reader) {
+    private record OfGlob(Predicate<String> reads, String property) {
     }
 
     /**
@@ -69,17 +71,18 @@ public final class Dependents {
         hasExtensions = false;
     }
 
-    /**
-     * Records the inputs of what the application has read since the last call.
-     *
-     * @param found gets each property that has inputs, when it is new or is read more often
-     */
-    public void refresh(BiConsumer<String, Set<String>> found) {
+    /** @param listener gets each property that has inputs, with these, when it is new or is read more often */
+    public void onFound(BiConsumer<String, Set<String>> listener) {
+        found = listener;
+    }
+
+    /** Records the inputs of what the application has read since the last call. */
+    public void refresh() {
         if (!areCurrent()) {
             synchronized (this) {
                 isRefreshing = true;
                 try {
-                    record(found);
+                    recordNew();
                 } finally {
                     isRefreshing = false;
                 }
@@ -88,11 +91,11 @@ public final class Dependents {
     }
 
     /** Whether {@link #refresh} has nothing to do. */
-    public boolean areCurrent() {
+    boolean areCurrent() {
         return hasExtensions && !seen.hasPending() && !isRefreshing;
     }
 
-    private void record(BiConsumer<String, Set<String>> found) {
+    private void recordNew() {
         if (!hasDeclared) {
             declared().forEach(this::add);
             hasDeclared = true;
@@ -136,20 +139,20 @@ public final class Dependents {
         return names;
     }
 
-    private References.Inputs add(String reader) {
-        References.Inputs known = inputs.get(reader);
+    private References.Inputs add(String property) {
+        References.Inputs known = inputs.get(property);
         if (known != null) {
             return known;
         }
-        References.Inputs found = References.inputs(reader, config, source, schema);
+        References.Inputs found = References.inputs(property, config, source, schema);
         if (!found.all().isEmpty()) {
-            inputs.put(reader, found);
+            inputs.put(property, found);
         }
         for (String input : found.all()) {
             if (input.contains("*")) {
-                ofGlobs.add(new GlobReader(NameRules.matching(List.of(input)), reader));
+                ofGlobs.add(new OfGlob(NameRules.matching(List.of(input)), property));
             } else {
-                byInput.computeIfAbsent(input, it -> new ConcurrentSkipListSet<>()).add(reader);
+                byInput.computeIfAbsent(input, it -> new ConcurrentSkipListSet<>()).add(property);
             }
         }
         return found;
@@ -171,18 +174,18 @@ public final class Dependents {
      * @param name without a profile
      */
     public Set<String> of(String name) {
-        Set<String> readers = byInput.getOrDefault(name, Set.of());
+        Set<String> properties = byInput.getOrDefault(name, Set.of());
         if (ofGlobs.isEmpty()) {
-            return readers;
+            return properties;
         }
-        Set<String> all = new TreeSet<>(readers);
-        ofGlobs.stream().filter(it -> it.reads.test(name) && !it.reader.equals(name)).forEach(it -> all.add(it.reader));
+        Set<String> all = new TreeSet<>(properties);
+        ofGlobs.stream().filter(it -> it.reads.test(name) && !it.property.equals(name)).forEach(it -> all.add(it.property));
         return all;
     }
 
-    /** The other names on which the value of {@code reader} may depend. */
-    public References.Inputs inputs(String reader) {
-        return inputs.getOrDefault(reader, References.Inputs.NONE);
+    /** The other names on which the value of {@code property} may depend. */
+    public References.Inputs inputs(String property) {
+        return inputs.getOrDefault(property, References.Inputs.NONE);
     }
 
     /** @param name without a profile */

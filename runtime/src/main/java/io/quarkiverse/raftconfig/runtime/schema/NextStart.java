@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.runtime.schema;
 
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,7 @@ public final class NextStart {
     /** The problems that exist without a write. Each is logged once. */
     private final Set<Violation> logged = ConcurrentHashMap.newKeySet();
     private final Schema schema;
-    private final PropertyUses uses;
+    private final Dependents dependents;
     private final HypotheticalConfig config;
     private final DeclaredValues values;
     private final ConfigValidator validator;
@@ -42,10 +41,10 @@ public final class NextStart {
     private final DeclaredSettings settings;
 
     /** @param validator checks the constraints of mappings */
-    public NextStart(Schema schema, PropertyUses uses, HypotheticalConfig config, DeclaredValues values,
+    public NextStart(Schema schema, Dependents dependents, HypotheticalConfig config, DeclaredValues values,
             ConfigValidator validator) {
         this.schema = schema;
-        this.uses = uses;
+        this.dependents = dependents;
         this.settings = new DeclaredSettings(schema);
         this.config = config;
         this.values = values;
@@ -65,11 +64,10 @@ public final class NextStart {
      */
     public boolean mayDependOn(Change change) {
         List<Change> alone = List.of(change);
-        Dependents readers = uses.readersAtOnce();
-        if (readers == null || config.mayReplaceList(change)) {
+        if (!dependents.areCurrent() || config.mayReplaceList(change)) {
             return true;
         }
-        List<StartupCheck> checks = checksFor(alone, readers);
+        List<StartupCheck> checks = checksFor(alone);
         if (checks.isEmpty() || change.value() == null
                 || checks.stream().anyMatch(
                         it -> it.combinesValues() || it instanceof PlatformCheck || it instanceof RecordedStepCheck)) {
@@ -85,7 +83,8 @@ public final class NextStart {
      */
     public List<Violation> problems(List<Change> changes, HypotheticalState before) {
         HypotheticalState after = before.after(changes);
-        return checksFor(config.withReplacedLists(changes, before, after), uses.readers()).stream()
+        dependents.refresh();
+        return checksFor(config.withReplacedLists(changes, before, after)).stream()
                 .flatMap(check -> newProblems(check, before, after).stream()).distinct().toList();
     }
 
@@ -105,10 +104,10 @@ public final class NextStart {
         return problems.isEmpty();
     }
 
-    private List<StartupCheck> checksFor(List<Change> changes, Dependents readers) {
+    private List<StartupCheck> checksFor(List<Change> changes) {
         // Log levels have a check of their own, which is much quicker than the mapping of all log settings.
         AffectedNames affected = new AffectedNames(changes.stream().filter(it -> LogLevel.category(it.name()) == null).toList(),
-                readers);
+                dependents);
         Set<String> around = new TreeSet<>();
         affected.names().forEach(name -> {
             around.add("");
@@ -117,12 +116,12 @@ public final class NextStart {
         List<StartupCheck> checks = new ArrayList<>();
         Stream.concat(affected.indirect().stream(), affected.revealed().stream()).map(Schema::withoutWildcards).distinct()
                 .filter(it -> !schema.declarationsOf(it).isEmpty())
-                .forEach(it -> checks.add(new ReaderCheck(it, affected, readers.inputs(it), schema, values, config)));
+                .forEach(it -> checks.add(new ReaderCheck(it, affected, dependents.inputs(it), schema, values, config)));
         among(groupsByPrefix, around).forEach(it -> checks.add(new MappingCheck(it, affected, schema, config, validator)));
         among(pointsByName, around).stream().filter(affected::concern)
                 .forEach(it -> checks.add(new InjectionCheck(it, affected, config)));
-        among(platformByPrefix, around).forEach(it -> checks.add(new PlatformCheck(it, affected, readers, config)));
-        affected.names().stream().filter(affected::isWritten).flatMap(it -> readers.stepsReading(it).stream()).distinct()
+        among(platformByPrefix, around).forEach(it -> checks.add(new PlatformCheck(it, affected, dependents, config)));
+        affected.names().stream().filter(affected::isWritten).flatMap(it -> dependents.stepsReading(it).stream()).distinct()
                 .forEach(it -> checks.add(new RecordedStepCheck(it, affected, config)));
         changes.stream().filter(it -> it.value() != null).map(Change::name).forEach(name -> settings.settingsOf(name).stream()
                 .filter(it -> it.names().contains(name)).forEach(it -> checks.add(new OneNameCheck(name, it.names()))));

@@ -11,13 +11,13 @@ import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 
 /** SmallRye Config must be able to build a mapping of Quarkus or of an extension, and the rules of that extension must hold. */
-record PlatformCheck(ConfigClass mapping, AffectedNames affected, Dependents readers,
+record PlatformCheck(ConfigClass mapping, AffectedNames affected, Dependents dependents,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override
     public boolean combinesValues() {
-        return !readers.rulesOf(mapping.getType()).isEmpty()
-                || affected.below(mapping.getPrefix()).anyMatch(it -> readers.inputs(it).areCombined());
+        return !dependents.rulesOf(mapping.getType()).isEmpty()
+                || affected.below(mapping.getPrefix()).anyMatch(it -> dependents.inputs(it).areCombined());
     }
 
     @Override
@@ -43,7 +43,7 @@ record PlatformCheck(ConfigClass mapping, AffectedNames affected, Dependents rea
             // Its message may contain the value.
             return "a value of the type that the reference of this setting gives, and all required settings of its group";
         }
-        return readers.rulesOf(mapping.getType()).stream().filter(it -> !holds(it, built))
+        return dependents.rulesOf(mapping.getType()).stream().filter(it -> !holds(it, built))
                 .map(ExtensionStart.MappingRule::expected).findFirst().orElse(null);
     }
 

@@ -190,6 +190,18 @@ public final class Schema {
         return known ? List.of() : List.copyOf(around);
     }
 
+    /** False if the application declares {@code name} as a property of its own, and not as an element of a list or map. */
+    public boolean mayBeElement(String name) {
+        List<Declaration> declared = declarationsOf(name);
+        return declared.isEmpty() || declared.stream().anyMatch(it -> NamePattern.isWild(it.name()));
+    }
+
+    /** By name, a place that injects it, and of which the build does not know how long it lives. */
+    public Map<String, String> placesOfUnknownLifetime() {
+        return declarations.stream().filter(it -> it.has(Trait.LIFETIME_UNKNOWN) && it.has(Trait.INJECTED))
+                .collect(Collectors.toMap(Declaration::name, Declaration::declaredBy, (first, other) -> first));
+    }
+
     /** Whether {@code name} is declared as a map anywhere. */
     public boolean isMap(String name) {
         return declaresMaps && declarationsOf(name).stream().anyMatch(Schema::isMap);
@@ -246,7 +258,7 @@ public final class Schema {
         return declaration.type().is(Map.class) && !declaration.has(Trait.ONE_TEXT);
     }
 
-    /** When the application sees a new value of it, by its declarations alone. {@link PropertyUses} knows more. */
+    /** When the application sees a new value of it, by its declarations alone. {@code uses.PropertyUses} knows more. */
     public Effect effect(String name) {
         List<Declaration> found = declarationsOf(name);
         if (found.isEmpty()) {

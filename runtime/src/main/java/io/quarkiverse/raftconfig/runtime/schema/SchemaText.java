@@ -55,7 +55,7 @@ public final class SchemaText {
     }
 
     /** @throws IllegalArgumentException if {@code text} has another format */
-    static Schema read(String text) {
+    public static Schema read(String text) {
         List<String> lines = text.lines().toList();
         if (lines.isEmpty() || !lines.get(0).equals(TITLE)) {
             throw new IllegalArgumentException(RESOURCE + " was not written by this version of quarkus-raft-config. Rebuild "

@@ -41,7 +41,7 @@ public interface RaftConfigBuildTimeConfig {
     /** The health checks. */
     Health health();
 
-    default boolean follows(Live part) {
+    default boolean makesLive(Live part) {
         return live().filter(it -> it.contains(part) || it.contains(Live.ALL)).isPresent() || holdsNames();
     }
 

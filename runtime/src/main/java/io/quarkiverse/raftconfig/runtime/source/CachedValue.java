@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 
@@ -17,7 +18,7 @@ final class CachedValue<T> implements LiveValue<T> {
     private final Supplier<T> reader;
 
     private volatile T value;
-    private volatile @Nullable StalePlace stale;
+    private volatile @Nullable RejectedValues rejection;
     /** The read that has returned {@link #value}. */
     private volatile Reading used;
     private Reading reading;
@@ -51,17 +52,17 @@ final class CachedValue<T> implements LiveValue<T> {
     }
 
     @Nullable
-    StalePlace stale() {
-        return stale;
+    RejectedValues rejection() {
+        return rejection;
     }
 
     @Override
     public boolean isStale() {
-        return stale != null;
+        return rejection != null;
     }
 
     /** @param state ignored if it is older than the last one */
-    synchronized void follow(SeenState state) {
+    synchronized void update(SeenState state) {
         Reading last = reading;
         if (!last.isOutdatedBy(state)) {
             return;
@@ -70,10 +71,10 @@ final class CachedValue<T> implements LiveValue<T> {
         try {
             value = source.read(reading, reader);
             used = reading;
-            stale = null;
+            rejection = null;
         } catch (Throwable e) {
             // Converters of applications may throw anything, and their messages may contain the value.
-            stale = new StalePlace(description, e.getClass().getName(), property, reading.changedSince(used));
+            rejection = new RejectedValues(description, e.getClass().getName(), reading.changedSince(used), property);
             List<String> changed = last.changed(state);
             RaftConfigLog.LOG.liveValueStale(description, state.revision(),
                     changed.isEmpty() ? "the names of properties" : String.join(", ", changed), e.getClass().getName());

@@ -16,8 +16,7 @@ import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
 /**
- * The one list of all that follows changes in this application. Every answer about that comes from here, so the answers can't
- * disagree. Thread-safe.
+ * The one list of all live values, beans and settings of this application. Thread-safe.
  */
 public final class LiveParts implements ConfigClient.LiveApplication {
     private final Supplier<SeenState> state;
@@ -38,9 +37,9 @@ public final class LiveParts implements ConfigClient.LiveApplication {
         parts.add(part);
     }
 
-    /** See {@link LivePart#follow}. */
-    public CompletableFuture<Void> follow(SeenState changed) {
-        return CompletableFuture.allOf(parts.stream().map(it -> it.follow(changed)).toArray(CompletableFuture<?>[]::new));
+    /** See {@link LivePart#update}. */
+    public CompletableFuture<Void> update(SeenState changed) {
+        return CompletableFuture.allOf(parts.stream().map(it -> it.update(changed)).toArray(CompletableFuture<?>[]::new));
     }
 
     /**
@@ -48,15 +47,15 @@ public final class LiveParts implements ConfigClient.LiveApplication {
      * the node stops first.
      */
     public CompletableFuture<Void> catchUp() {
-        return CompletableFuture.completedFuture(state).thenComposeAsync(newest -> follow(newest.get()), notifier);
+        return CompletableFuture.completedFuture(state).thenComposeAsync(newest -> update(newest.get()), notifier);
     }
 
     @Override
     public CompletableFuture<List<RejectedValues>> catchUpWith(long revision) {
-        return catchUp().thenApply(followed -> {
-            List<StalePlace> stale = stale();
-            Collection<String> names = stale.isEmpty() ? List.of() : changedBy(revision);
-            return stale.stream().flatMap(it -> Stream.ofNullable(it.among(names))).toList();
+        return catchUp().thenApply(updated -> {
+            List<RejectedValues> rejections = rejections();
+            Collection<String> names = rejections.isEmpty() ? List.of() : changedBy(revision);
+            return rejections.stream().flatMap(it -> Stream.ofNullable(it.among(names))).toList();
         });
     }
 
@@ -77,9 +76,9 @@ public final class LiveParts implements ConfigClient.LiveApplication {
         return parts.stream().anyMatch(LivePart::needsThisThread);
     }
 
-    /** See {@link LivePart#follows}. */
-    public boolean follows(String name) {
-        return parts.stream().anyMatch(it -> it.follows(name));
+    /** See {@link LivePart#rereads}. */
+    public boolean rereads(String name) {
+        return parts.stream().anyMatch(it -> it.rereads(name));
     }
 
     /** See {@link LivePart#asksFor}. */
@@ -87,7 +86,7 @@ public final class LiveParts implements ConfigClient.LiveApplication {
         return parts.stream().anyMatch(it -> it.asksFor(name));
     }
 
-    public List<StalePlace> stale() {
-        return parts.stream().flatMap(it -> it.stale().sorted(Comparator.comparing(StalePlace::description))).toList();
+    public List<RejectedValues> rejections() {
+        return parts.stream().flatMap(it -> it.rejections().sorted(Comparator.comparing(RejectedValues::description))).toList();
     }
 }

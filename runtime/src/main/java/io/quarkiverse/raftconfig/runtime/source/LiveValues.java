@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
@@ -21,7 +22,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.inject.ConfigProducerUtil;
 
 /**
- * The application's live values. Each is read when it is created, and again by {@link #follow} after each change that affects
+ * The application's live values. Each is read when it is created, and again by {@link #update} after each change that affects
  * it. Thread-safe.
  */
 public final class LiveValues implements LivePart {
@@ -90,20 +91,20 @@ public final class LiveValues implements LivePart {
 
     /** Also refreshes the cached names. Without that, maps and lists would not get new elements. */
     @Override
-    public CompletableFuture<Void> follow(SeenState state) {
+    public CompletableFuture<Void> update(SeenState state) {
         refreshNames(state);
-        values.values().forEach(it -> it.follow(state));
+        values.values().forEach(it -> it.update(state));
         return CompletableFuture.completedFuture(null);
     }
 
     @Override
-    public boolean follows(String name) {
+    public boolean rereads(String name) {
         return values.values().stream().anyMatch(it -> it.hasRead(name));
     }
 
     @Override
-    public Stream<StalePlace> stale() {
-        return values.values().stream().flatMap(it -> Stream.ofNullable(it.stale()));
+    public Stream<RejectedValues> rejections() {
+        return values.values().stream().flatMap(it -> Stream.ofNullable(it.rejection()));
     }
 
     /** If this thread records {@link Inputs}, they now include which names there are below {@code prefix}. */
@@ -117,12 +118,12 @@ public final class LiveValues implements LivePart {
         source.refreshNames(state, config);
     }
 
-    /** Uses the newest state, even if {@link #follow} was not called for it yet. */
+    /** Uses the newest state, even if {@link #update} was not called for it yet. */
     private synchronized LiveValue<?> value(Key key, String description, Supplier<?> reader) {
         SeenState now = state.get();
         refreshNames(now);
         CachedValue<?> value = values.computeIfAbsent(key, it -> new CachedValue<>(key.name, description, source, reader, now));
-        value.follow(now);
+        value.update(now);
         return value;
     }
 

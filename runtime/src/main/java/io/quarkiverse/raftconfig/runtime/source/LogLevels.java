@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.name.LogLevel;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
@@ -49,7 +50,7 @@ public final class LogLevels implements LivePart {
 
     /** @param state that the configuration has taken up */
     @Override
-    public synchronized CompletableFuture<Void> follow(SeenState state) {
+    public synchronized CompletableFuture<Void> update(SeenState state) {
         Set<String> now = new TreeSet<>();
         Stream.concat(Stream.of(""), source.profiles(config).stream().map(profile -> Name.withProfile(profile, "")))
                 .flatMap(profile -> new ConfigTable(state.revision(), state.properties())
@@ -69,12 +70,12 @@ public final class LogLevels implements LivePart {
     }
 
     @Override
-    public boolean follows(String name) {
+    public boolean rereads(String name) {
         return LogLevel.category(name) != null;
     }
 
     @Override
-    public Stream<StalePlace> stale() {
+    public Stream<RejectedValues> rejections() {
         return Stream.empty();
     }
 

@@ -16,7 +16,7 @@ import io.smallrye.config.ConfigValue;
 
 /**
  * Lets this extension list the names of the configuration while another config source can't list its own: it takes the names
- * that the other sources had last. Otherwise lists, maps and all that follows changes would miss a write with a new name.
+ * that the other sources had last. Otherwise lists, maps and live values would miss a write with a new name.
  * <p>
  * It is next to the sources, so that profiles and former names apply to the result. The {@link OwnProperties} need that place
  * too. They have no interceptor of their own, because it would slow the reads of applications without a name.

@@ -25,7 +25,7 @@ public final class SeenReads {
 
     /** Reads after the start are counted up to this. */
     public static final int MANY = 100;
-    /** More than a bean makes that reads a name when it is created. */
+    /** From this many reads on, code probably reads a name at each use. The creation of a bean makes fewer. */
     public static final int SEVERAL = 3;
 
     /** About 25,000 names. The start of Quarkus asks for a few thousand. */
@@ -37,7 +37,7 @@ public final class SeenReads {
     private static final ThreadLocal<@Nullable Boolean> OWN = new ThreadLocal<>();
 
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
-    private final Queue<String> news = new ConcurrentLinkedQueue<>();
+    private final Queue<String> pending = new ConcurrentLinkedQueue<>();
     private final AtomicInteger characters = new AtomicInteger();
     private volatile boolean overflowed;
     /** Null during the start. */
@@ -85,14 +85,14 @@ public final class SeenReads {
         reads.lastHash = hash(value);
         reads.lastWasStored = value != null && RaftConfigSource.NAME.equals(value.getConfigSourceName());
         Runnable listener = onPending;
-        // A bean that follows changes reads all its names again whenever one of them changes.
+        // A live bean reads all its names again whenever one of them changes.
         boolean isCounted = !RaftConfigSource.isRecordingInputs();
         if (isCounted) {
             onRead.accept(name);
         }
         int later = listener == null || !isCounted ? 0 : reads.later.incrementAndGet();
         if (known == null || later == SEVERAL || later == MANY) {
-            news.add(name);
+            pending.add(name);
             if (listener != null) {
                 listener.run();
             }
@@ -124,11 +124,11 @@ public final class SeenReads {
 
     /** Takes the next name that is new, or has reached {@link #SEVERAL} or {@link #MANY} reads; null if there is none. */
     public @Nullable String pollPending() {
-        return news.poll();
+        return pending.poll();
     }
 
     public boolean hasPending() {
-        return !news.isEmpty();
+        return !pending.isEmpty();
     }
 
     public Set<String> names() {

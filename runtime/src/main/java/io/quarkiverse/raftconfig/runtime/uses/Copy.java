@@ -5,8 +5,7 @@ import java.util.function.Predicate;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 
 /**
- * Code whose results last has seen values that follow changes, so it may keep them: for instance a producer that has called a
- * mapping.
+ * The values that some code has seen, and may keep until a restart. An example is a producer that has called a live mapping.
  *
  * @param place that code, for people
  * @param names true for the names that it has seen, without profiles

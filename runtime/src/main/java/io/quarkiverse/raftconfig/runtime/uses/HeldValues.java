@@ -1,9 +1,5 @@
 package io.quarkiverse.raftconfig.runtime.uses;
 
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
-import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Member;
 import java.util.Comparator;
@@ -19,27 +15,33 @@ import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.ApplicationState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.Dependents;
+import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
 
 /**
- * The values for all that the setting {@code live} has made follow. With {@code live=safe}, a name that has one of the
- * {@link Readers} is held: it keeps the value that this keeper has. Thread-safe.
+ * The values that {@link Reader.MadeLive} readers get. With {@code live=safe}, a name is held if another reader keeps its
+ * value:
+ * then they get that value too. Thread-safe.
  */
 public final class HeldValues {
-    private final PropertyUses uses;
-    private final Readers keepers;
+    private final Dependents dependents;
+    private final Readers readers;
     private final HypotheticalConfig config;
     /** The members, as {@code class#member}, into which values are injected that last until a restart. */
     private final Set<String> lasting;
-    /** Those of {@code @Dependent} classes that may belong to a bean that stays, or to one that follows. */
+    /** Those of {@code @Dependent} classes that may belong to a bean that stays, or to a live one. */
     private final Set<String> sometimesLasting;
     private volatile @Nullable View last;
 
     private record View(SeenState newest, int copies, ApplicationState held) {
     }
 
-    public HeldValues(Schema schema, PropertyUses uses, Readers keepers, HypotheticalConfig config) {
-        this.uses = uses;
-        this.keepers = keepers;
+    public HeldValues(Schema schema, Dependents dependents, Readers readers, HypotheticalConfig config) {
+        this.dependents = dependents;
+        this.readers = readers;
         this.config = config;
         this.lasting = members(schema, it -> !it.live() && !it.has(Trait.LIFETIME_UNKNOWN));
         this.sometimesLasting = members(schema, it -> it.has(Trait.ALSO_KEPT) || it.has(Trait.LIFETIME_UNKNOWN));
@@ -52,15 +54,15 @@ public final class HeldValues {
 
     /** The state that the application has read first. */
     public HypotheticalState atStart() {
-        return keepers.start().state();
+        return readers.start().state();
     }
 
     /** Returns {@code newest} itself unless a held name has changed. May block. */
     public ApplicationState in(SeenState newest) {
-        if (!keepers.start().holdsNames()) {
+        if (!readers.start().holdsNames()) {
             return newest;
         }
-        int copies = keepers.countCopies();
+        int copies = readers.countCopies();
         View view = last;
         if (view == null || view.newest != newest || view.copies != copies) {
             view = new View(newest, copies, withHeldNames(newest));
@@ -71,15 +73,15 @@ public final class HeldValues {
 
     private ApplicationState withHeldNames(SeenState newest) {
         HypotheticalState now = newest.hypothetical();
-        Set<String> changed = now.differences(Stream.concat(Stream.of(atStart()), keepers.copies().map(Copy::stored)));
+        Set<String> changed = now.differences(Stream.concat(Stream.of(atStart()), readers.copies().map(Copy::stored)));
         if (!changed.isEmpty()) {
-            uses.readers();
+            dependents.refresh();
         }
         HypotheticalState held = null;
         for (String name : changed) {
-            // The first keeper decides. One that has asked for the value later may have seen a newer one.
-            Optional<HypotheticalState> kept = keepers.of(Name.of(name).withoutProfile()).stream().map(Readers.Keeper::copy)
-                    .map(copy -> copy == null ? atStart() : copy.stored())
+            // The oldest value decides. A reader that came later may have seen a newer one.
+            Optional<HypotheticalState> kept = readers.of(Name.of(name).withoutProfile()).stream().filter(Reader::keepsValue)
+                    .map(it -> it instanceof Reader.Copying copying ? copying.copy().stored() : atStart())
                     .min(Comparator.comparingLong(HypotheticalState::revision));
             if (kept.isPresent()) {
                 held = (held == null ? now : held).with(name, kept.get());
@@ -91,12 +93,12 @@ public final class HeldValues {
     /**
      * Whether a value that is injected into {@code member} lasts until a restart.
      *
-     * @param isOfFollowingBean whether the value is injected while a bean that follows changes is created
+     * @param isOfLiveBean whether the value is injected while a live bean is created
      */
-    public boolean lastsIn(Member member, boolean isOfFollowingBean) {
+    public boolean lastsIn(Member member, boolean isOfLiveBean) {
         String place = member.getDeclaringClass().getName() + "#"
                 + (member instanceof Constructor ? "<init>" : member.getName());
-        return lasting.contains(place) || (!isOfFollowingBean && sometimesLasting.contains(place));
+        return lasting.contains(place) || (!isOfLiveBean && sometimesLasting.contains(place));
     }
 
     /** The names that the configuration would list in {@code held}. It has cached those of the newest state. */

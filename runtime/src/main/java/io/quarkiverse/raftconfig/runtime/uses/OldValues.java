@@ -1,10 +1,5 @@
 package io.quarkiverse.raftconfig.runtime.uses;
 
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
-import io.quarkiverse.raftconfig.runtime.schema.NamePattern;
-import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,6 +24,12 @@ import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.Dependents;
+import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
+import io.quarkiverse.raftconfig.runtime.schema.NamePattern;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.smallrye.config.ConfigValue;
 
@@ -39,8 +40,8 @@ import io.smallrye.config.ConfigValue;
 public final class OldValues {
 
     private final Schema schema;
-    private final PropertyUses uses;
-    private final Readers keepers;
+    private final Dependents dependents;
+    private final Readers readers;
     private final SeenReads seen;
     private final HypotheticalConfig config;
     private final HypotheticalState atStart;
@@ -53,20 +54,20 @@ public final class OldValues {
     private @Nullable SeenState last;
 
     /** @param state that the application sees now */
-    public OldValues(Schema schema, PropertyUses uses, Readers keepers, SeenReads seen, HypotheticalConfig config,
+    public OldValues(Schema schema, Dependents dependents, Readers readers, SeenReads seen, HypotheticalConfig config,
             Supplier<SeenState> state) {
         this.schema = schema;
-        this.uses = uses;
-        this.keepers = keepers;
+        this.dependents = dependents;
+        this.readers = readers;
         this.seen = seen;
         this.config = config;
-        this.atStart = keepers.start().state();
+        this.atStart = readers.start().state();
         this.state = state;
     }
 
     /** The classes whose beans keep the values of the time at which they are created. */
     public Set<String> keepingClasses() {
-        if (keepers.start().holdsNames()) {
+        if (readers.start().holdsNames()) {
             // They get the values of the start.
             return Set.of();
         }
@@ -79,7 +80,7 @@ public final class OldValues {
      *
      * @param beans for some of the {@link #keepingClasses}, whether each of its beans exists
      */
-    public synchronized void follow(Map<String, List<BooleanSupplier>> beans) {
+    public synchronized void watchCreations(Map<String, List<BooleanSupplier>> beans) {
         beans.forEach((type, creations) -> {
             missing.put(type, new ArrayList<>(creations));
             created.put(type, List.of());
@@ -144,33 +145,43 @@ public final class OldValues {
      * @param name without a profile
      */
     public SortedSet<String> places(String name, Supplier<HypotheticalState> stored) {
-        uses.readers();
+        dependents.refresh();
         noteCreatedSinceLastChange();
-        return keepers.of(name).stream().filter(it -> hasOtherValue(it, name, stored.get())).map(Readers.Keeper::place)
-                .collect(Collectors.toCollection(TreeSet::new));
+        SortedSet<String> places = new TreeSet<>();
+        for (Reader reader : readers.of(name)) {
+            if (reader instanceof Reader.Keeping keeping && hasOtherValue(keeping, name, stored.get())) {
+                places.add(keeping.place());
+            } else if (reader instanceof Reader.Copying copying
+                    && differs(compared(copying.name(), name), copying.copy().seen(), false, stored.get())) {
+                places.add(copying.copy().place());
+            }
+        }
+        return places;
     }
 
     /** The names of which a place may have another value than that in {@code now}. */
     private Set<String> changed(HypotheticalState now) {
         Stream<HypotheticalState> kept = Stream
-                .of(Stream.of(atStart), created.values().stream().flatMap(List::stream), keepers.copies().map(Copy::seen))
+                .of(Stream.of(atStart), created.values().stream().flatMap(List::stream), readers.copies().map(Copy::seen))
                 .flatMap(it -> it);
         // Code may have read a value that was written since, and has gone again.
         return Stream.concat(now.differences(kept).stream().map(it -> Name.of(it).withoutProfile()),
                 seen.readFromStoreSinceStart()).collect(Collectors.toSet());
     }
 
-    private boolean hasOtherValue(Readers.Keeper keeper, String name, HypotheticalState now) {
-        String compared = NamePattern.isWild(keeper.reader()) ? name : keeper.reader();
-        Copy copy = keeper.copy();
-        Declaration place = keeper.declaration();
-        if (copy != null) {
-            return differs(compared, copy.seen(), false, now);
-        } else if (place == null) {
+    /** A name with wildcards has no value, so the written name stands for it. */
+    private static String compared(String read, String written) {
+        return NamePattern.isWild(read) ? written : read;
+    }
+
+    private boolean hasOtherValue(Reader.Keeping keeping, String name, HypotheticalState now) {
+        String compared = compared(keeping.name(), name);
+        Declaration place = keeping.declaration();
+        if (place == null) {
             return differs(compared, atStart, true, now);
         }
-        List<Declaration> declared = schema.declarationsOf(keeper.reader()).stream().filter(it -> !it.isExpression()).toList();
-        boolean hasLastRead = !keepers.start().holdsNames() && declared.stream().noneMatch(Declaration::live)
+        List<Declaration> declared = schema.declarationsOf(keeping.name()).stream().filter(it -> !it.isExpression()).toList();
+        boolean hasLastRead = !readers.start().holdsNames() && declared.stream().noneMatch(Declaration::live)
                 && seen.readsSinceStart(compared) <= (declared.size() == 1 ? 1 : 0);
         return statesOf(place).stream().anyMatch(then -> differs(compared, then, hasLastRead, now));
     }

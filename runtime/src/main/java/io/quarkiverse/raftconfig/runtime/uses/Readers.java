@@ -1,64 +1,207 @@
 package io.quarkiverse.raftconfig.runtime.uses;
 
-import io.quarkiverse.raftconfig.runtime.schema.Dependents;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.NamePattern;
-import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.properties.name.LogLevel;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.Dependents;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.SeenReads;
+import io.quarkiverse.raftconfig.runtime.uses.Reader.Asking;
+import io.quarkiverse.raftconfig.runtime.uses.Reader.Copying;
+import io.quarkiverse.raftconfig.runtime.uses.Reader.Early;
+import io.quarkiverse.raftconfig.runtime.uses.Reader.Keeping;
+import io.quarkiverse.raftconfig.runtime.uses.Reader.MadeLive;
+import io.quarkiverse.raftconfig.runtime.uses.Reader.Uncertain;
 
 /**
- * The places on this instance that keep the value of a name until a restart: those that the application declares, those that
- * have read it once, and each {@link Copy}. Never blocks. Thread-safe.
+ * Finds each {@link Reader} of a name on this instance. It combines what the build knows (the {@link Schema}) with what has
+ * happened since the start: the reads of the configuration, the inputs of live beans and settings, and each {@link Copy}. Never
+ * blocks. Thread-safe.
  */
 public final class Readers {
     private final Schema schema;
     private final SeenReads seen;
-    private final Dependents readers;
+    private final Dependents dependents;
     private final LiveParts parts;
     private final Start start;
+
+    /** Made by calling a live bean or mapping. */
     private final List<Copy> calls = new CopyOnWriteArrayList<>();
-    /** By the name that was read. */
+    /** Made by reading the configuration, by the name that was read. */
     private final Map<String, Copy> reads = new ConcurrentHashMap<>();
 
     /**
      * @param state that the application has read first
      * @param earlyClasses the classes of the beans that were created before the node started
-     * @param holdsNames whether a name follows only if it has no keeper: {@code live=safe}
+     * @param holdsNames whether a reader that keeps its value holds the name: {@code live=safe}
      */
     public record Start(HypotheticalState state, Set<String> earlyClasses, boolean holdsNames) {
     }
 
-    /**
-     * @param reader the name that the place has read: the one in question, or one whose value depends on it
-     * @param declaration null if the place has read the name in another way
-     * @param copy null unless the place has seen a value that follows
-     */
-    record Keeper(String place, String reader, @Nullable Declaration declaration, @Nullable Copy copy) {
-    }
-
-    public Readers(Schema schema, SeenReads seen, Dependents readers, LiveParts parts, Start start) {
+    public Readers(Schema schema, SeenReads seen, Dependents dependents, LiveParts parts, Start start) {
         this.schema = schema;
         this.seen = seen;
-        this.readers = readers;
+        this.dependents = dependents;
         this.parts = parts;
         this.start = start;
+    }
+
+    /**
+     * The readers of {@code name} itself, and those of the properties whose values depend on it.
+     *
+     * @param name without a profile
+     */
+    List<Reader> of(String name) {
+        List<Reader> found = new ArrayList<>(directlyOf(name));
+        for (String dependent : dependents.of(name)) {
+            // Only a stored log level is applied at once. A deployed one that refers to a property is read once.
+            List<Reader> indirect = isLogLevel(dependent)
+                    ? withCopies(dependent, List.of(), keepersByRead(dependent, List.of()))
+                    : directlyOf(dependent);
+            boolean canBeKept = !isLogLevel(name) && !isOtherNameOfLiveSetting(dependent, name);
+            indirect.stream().filter(it -> canBeKept || !it.keepsValue()).forEach(found::add);
+        }
+        if (isReadByExtension(name)) {
+            found.add(new Uncertain());
+        }
+        return found;
+    }
+
+    /** The readers of {@code name} itself. */
+    List<Reader> directlyOf(String name) {
+        if (isLogLevel(name)) {
+            return List.of(new Asking());
+        }
+        List<Declaration> declared = schema.declarationsOf(name);
+        List<Declaration> inCode = declared.stream().filter(it -> !it.isExpression()).toList();
+        // Such places read the configuration at each use, so only the reads show what happens to the value.
+        boolean isOnlyLookedUp = inCode.stream().allMatch(it -> it.has(Trait.LOOKED_UP));
+
+        List<Reader> found = new ArrayList<>();
+        for (Declaration place : declared) {
+            classify(place, name).forEach(it -> found.add(isOnlyLookedUp && it.keepsValue() ? new Uncertain() : it));
+        }
+        if (isReadOften(name)) {
+            found.add(new Asking());
+        } else if (isOnlyLookedUp) {
+            found.addAll(classifyReads(name, declared, inCode));
+        }
+        return withCopies(name, inCode, found);
+    }
+
+    /** What one declared place is. A class that both a live bean and another one inject is two readers. */
+    Stream<Reader> classify(Declaration place, String name) {
+        Reader keeping = new Keeping(place.declaredBy(), name, place);
+        if (place.live()) {
+            Reader live = place.isMadeLive() || place.isExpression() ? new MadeLive() : new Asking();
+            return place.has(Trait.ALSO_KEPT) ? Stream.of(live, keeping) : Stream.of(live);
+        } else if (place.has(Trait.LIFETIME_UNKNOWN)) {
+            // The filter of a REST client, for instance, is created anew with each client.
+            String whole = Schema.withoutWildcards(place.name());
+            return Stream.of(liveReaderOf(whole)
+                    .orElseGet(() -> getsNewValues(whole) || isReadOften(whole) ? new Uncertain() : keeping));
+        } else if (isEarly(place)) {
+            return Stream.of(new Early(place.declaredBy()));
+        }
+        boolean keeps = !place.isExpression() && (place.mapped() || place.has(Trait.INJECTED) || !isReadOften(place.name()));
+        return Stream.of(keeps ? keeping : new Uncertain());
+    }
+
+    /** The readers of a name that nothing injects, and that is not read often. */
+    private List<Reader> classifyReads(String name, List<Declaration> declared, List<Declaration> inCode) {
+        boolean isOfQuarkus = name.startsWith("quarkus.");
+        if (!isOfQuarkus && !seen.names().contains(name)) {
+            return List.of();
+        } else if (schema.effect(name) != Effect.LIVE && !parts.rereads(name)) {
+            return keepersByRead(name, inCode);
+        }
+        // A live bean may have read a declared name, or one of Quarkus, only for another bean that was created on the way.
+        return List.of(declared.isEmpty() && !isOfQuarkus ? liveReaderOf(name).orElseGet(Uncertain::new) : new Uncertain());
+    }
+
+    /** Empty unless a live value, bean or setting has read {@code name}. */
+    private Optional<Reader> liveReaderOf(String name) {
+        return !parts.rereads(name) ? Optional.empty() : Optional.of(parts.asksFor(name) ? new Asking() : new MadeLive());
+    }
+
+    /** The places that have read {@code name} once, as far as they are known. */
+    private List<Reader> keepersByRead(String name, List<Declaration> inCode) {
+        List<String> known = Stream.concat(inCode.stream().map(Declaration::declaredBy),
+                dependents.stepsReading(name).stream().map(it -> it.step().owner())).toList();
+        return (known.isEmpty() ? List.of("a read of " + PropertyName.printable(name)) : known).stream()
+                .<Reader> map(place -> new Keeping(place, name, null)).toList();
+    }
+
+    private List<Reader> withCopies(String name, List<Declaration> inCode, List<Reader> others) {
+        List<Reader> found = new ArrayList<>(others);
+        Copy read = reads.get(name);
+        // If another reader keeps the value, the read was probably made for that one.
+        if (read != null && others.stream().noneMatch(Reader::keepsValue) && isReadACopy(name, inCode)) {
+            found.add(new Copying(name, read));
+        }
+        calls.stream().filter(it -> it.names().test(name)).forEach(it -> found.add(new Copying(name, it)));
+        return found;
+    }
+
+    /** Whether a recorded read of {@code name} has left an old value behind, while other code gets new ones. */
+    private boolean isReadACopy(String name, List<Declaration> inCode) {
+        if (inCode.stream().anyMatch(it -> it.has(Trait.SETTING)) || isReadByExtension(name)) {
+            // Quarkus itself reads its settings and the schedules of jobs during the start.
+            return false;
+        } else if (inCode.stream().anyMatch(it -> it.has(Trait.LIFETIME_UNKNOWN))) {
+            return getsNewValues(name);
+        }
+        // Quarkus reads the expression in an annotation at each call, as for the header of a REST client.
+        return inCode.isEmpty() ? getsNewValues(name) || isReadOften(name)
+                : inCode.stream().anyMatch(it -> it.live() && (it.mapped() || it.has(Trait.INJECTED) || it.isMadeLive()));
+    }
+
+    private boolean getsNewValues(String name) {
+        return schema.declarationsOf(name).stream().anyMatch(Declaration::isMadeLive) || parts.rereads(name);
+    }
+
+    /** Whether the application reads {@code name} so often that it probably does so at each use. */
+    private boolean isReadOften(String name) {
+        int count = seen.readsSinceStart(name);
+        // An extension reads it once for each method or job, and keeps it.
+        if (count < SeenReads.SEVERAL || isReadByExtension(name)) {
+            return false;
+        }
+        // An injection point is read once for each bean that has it, and there may be many.
+        return count >= SeenReads.MANY || schema.declarationsOf(name).stream().noneMatch(it -> it.has(Trait.INJECTED));
+    }
+
+    private boolean isReadByExtension(String name) {
+        return !dependents.stepsReading(name).isEmpty();
+    }
+
+    private boolean isEarly(Declaration place) {
+        // Other methods with injected parameters are called later, such as producers and observers.
+        return !place.live() && !place.mapped() && start.earlyClasses.contains(place.declaredIn())
+                && (!place.member().endsWith(")") || place.member().startsWith("<init>("));
+    }
+
+    /** Quarkus also reads a live setting by names that can't be stored. Those reads don't hold the setting. */
+    private boolean isOtherNameOfLiveSetting(String dependent, String name) {
+        return schema.declarationsOf(dependent).isEmpty() && dependents.inputs(dependent).referenced().isEmpty()
+                && schema.declarationsOf(name).stream().anyMatch(it -> it.live() && it.has(Trait.SETTING));
+    }
+
+    private static boolean isLogLevel(String name) {
+        return LogLevel.category(name) != null;
     }
 
     Start start() {
@@ -78,121 +221,11 @@ public final class Readers {
         return reads.containsKey(name);
     }
 
-    /** False if the application declares {@code name} as a property of its own, and not as an element of a list or map. */
-    public boolean mayBeElement(String name) {
-        List<Declaration> declared = schema.declarationsOf(name);
-        return declared.isEmpty() || declared.stream().anyMatch(it -> NamePattern.isWild(it.name()));
-    }
-
     Stream<Copy> copies() {
         return Stream.concat(calls.stream(), reads.values().stream());
     }
 
     int countCopies() {
         return calls.size() + reads.size();
-    }
-
-    /** By name, a place that injects it, and of which the build does not know how long it lives. */
-    public Map<String, String> placesOfUnknownLifetime() {
-        return schema.declarations().stream().filter(it -> it.has(Trait.LIFETIME_UNKNOWN) && it.has(Trait.INJECTED))
-                .collect(Collectors.toMap(Declaration::name, Declaration::declaredBy, (first, other) -> first));
-    }
-
-    /** Whether {@code live=safe} holds back new values of {@code name}, because a place keeps the old one. */
-    boolean isHeld(String name) {
-        return start.holdsNames && !of(name).isEmpty();
-    }
-
-    /** As {@link #isHeld}, but only by keepers that each instance of this build has. */
-    boolean isHeldEverywhere(String name) {
-        return start.holdsNames && of(name).stream().anyMatch(it -> it.copy == null || it.copy.isOfStart());
-    }
-
-    /** @param name without a profile */
-    List<Keeper> of(String name) {
-        List<Keeper> found = new ArrayList<>();
-        if (LogLevel.category(name) == null) {
-            addKeepers(name, found);
-            readers.of(name).stream().filter(reader -> !isOtherNameOfLiveSetting(reader, name))
-                    .forEach(reader -> addKeepers(reader, found));
-        }
-        return found;
-    }
-
-    /** Quarkus asks for a setting by names that can't be stored, and that only a client that exists has read again. */
-    private boolean isOtherNameOfLiveSetting(String reader, String name) {
-        return schema.declarationsOf(reader).isEmpty() && readers.inputs(reader).referenced().isEmpty()
-                && schema.declarationsOf(name).stream().anyMatch(it -> it.live() && it.has(Trait.SETTING));
-    }
-
-    private void addKeepers(String reader, List<Keeper> found) {
-        List<Declaration> declared = schema.declarationsOf(reader).stream().filter(it -> !it.isExpression()).toList();
-        int before = found.size();
-        if (!declared.stream().allMatch(it -> it.has(Trait.LOOKED_UP))) {
-            declared.stream().filter(this::keeps).forEach(it -> found.add(new Keeper(it.declaredBy(), reader, it, null)));
-        } else if (isReadOnce(reader)) {
-            readBy(reader, declared).forEach(place -> found.add(new Keeper(place, reader, null, null)));
-        }
-        Copy read = reads.get(reader);
-        // Another keeper explains the read.
-        if (read != null && found.size() == before && isCopy(reader, declared)) {
-            found.add(new Keeper(read.place(), reader, null, read));
-        }
-        calls.stream().filter(it -> it.names().test(reader)).forEach(it -> found.add(new Keeper(it.place(), reader, null, it)));
-    }
-
-    /** Whether a read of {@code name} by code whose results last was that code's own. */
-    private boolean isCopy(String name, List<Declaration> declared) {
-        if (declared.stream().anyMatch(it -> it.has(Trait.SETTING)) || !readers.stepsReading(name).isEmpty()) {
-            // Quarkus itself reads its settings and the schedules of jobs during the start.
-            return false;
-        } else if (declared.stream().anyMatch(it -> it.has(Trait.LIFETIME_UNKNOWN))) {
-            return isFollowed(name);
-        }
-        // Quarkus reads the expression in an annotation at each call, as for the header of a REST client.
-        return declared.isEmpty() ? isFollowed(name) || isReadOften(name)
-                : declared.stream().anyMatch(it -> it.live() && (it.mapped() || it.has(Trait.INJECTED) || it.isMadeLive()));
-    }
-
-    private boolean keeps(Declaration place) {
-        if (place.live()) {
-            return place.has(Trait.ALSO_KEPT);
-        } else if (place.has(Trait.LIFETIME_UNKNOWN)) {
-            // The filter of a REST client is created with each client. Any other read of such a place is a copy.
-            String name = Schema.withoutWildcards(place.name());
-            return !isFollowed(name) && !isReadOften(name);
-        }
-        return !isEarly(place) && (place.mapped() || place.has(Trait.INJECTED) || !isReadOften(place.name()));
-    }
-
-    private boolean isFollowed(String name) {
-        return schema.declarationsOf(name).stream().anyMatch(Declaration::isMadeLive) || parts.follows(name);
-    }
-
-    private boolean isReadOnce(String name) {
-        return LogLevel.category(name) != null || ((seen.names().contains(name) || name.startsWith("quarkus."))
-                && schema.effect(name) != Effect.LIVE && !isReadOften(name) && !parts.follows(name));
-    }
-
-    /** Whether the application reads {@code name} so often that it probably does so at each use. */
-    boolean isReadOften(String name) {
-        // An injection point is read once for each bean that has it, and there may be many.
-        boolean isInjected = schema.declarationsOf(name).stream().anyMatch(it -> it.has(Trait.INJECTED));
-        // An extension reads it once for each method or job, and keeps it.
-        return seen.readsSinceStart(name) >= (isInjected ? SeenReads.MANY : SeenReads.SEVERAL)
-                && readers.stepsReading(name).isEmpty();
-    }
-
-    private Stream<String> readBy(String name, List<Declaration> declared) {
-        List<String> known = Stream.concat(declared.stream().map(Declaration::declaredBy),
-                readers.stepsReading(name).stream().map(it -> it.step().owner())).toList();
-        return known.isEmpty() ? Stream.of("a read of " + PropertyName.printable(name)) : known.stream();
-    }
-
-    /** Whether {@code place} got its value before the node started. It does so at each start, so it never has a stored one. */
-    boolean isEarly(Declaration place) {
-        // Other methods with injected parameters are called later, such as producers and observers.
-        return !place.live() && !place.mapped() && start.earlyClasses.contains(place.declaredIn())
-                && (!place.member().endsWith(")") || place.member().startsWith("<init>("));
     }
 }

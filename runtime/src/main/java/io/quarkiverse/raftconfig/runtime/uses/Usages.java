@@ -1,8 +1,5 @@
 package io.quarkiverse.raftconfig.runtime.uses;
 
-import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -14,6 +11,9 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 
 /** Describes how the application on this node uses properties: for its own HTTP API, and for other nodes. May block. */

@@ -2,10 +2,7 @@ package io.quarkiverse.raftconfig.runtime.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quarkiverse.raftconfig.runtime.uses.Readers;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import java.util.List;
-import java.util.Set;
 
 import jakarta.validation.Validation;
 
@@ -14,12 +11,10 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.log.Logged;
-import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.runtime.source.Forms;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.runtime.source.ReadsInterceptor;
 import io.smallrye.config.ConfigValidator;
@@ -82,13 +77,8 @@ class SkippedChecksTest {
 
     private NextStart of(ExtensionStart... extensions) {
         Schema schema = Schema.of(application);
-        Dependents readers = new Dependents(schema, config, source, reads.reads(), () -> List.of(extensions));
-        LiveParts parts = new LiveParts(ClearState.EMPTY::seen, Runnable::run);
-        PropertyUses uses = new PropertyUses(schema, reads.reads(), readers,
-                new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of(), parts,
-                new Readers(schema, reads.reads(), readers, parts,
-                        new Readers.Start(ClearState.EMPTY.after(List.of()), Set.of(), false)));
-        return new NextStart(schema, uses,
+        Dependents dependents = new Dependents(schema, config, source, reads.reads(), () -> List.of(extensions));
+        return new NextStart(schema, dependents,
                 new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application),
                 new DeclaredValues(schema, config, ConfigRecipe.PLAIN,
                         Validation.buildDefaultValidatorFactory().getValidator(),

@@ -138,7 +138,7 @@ class ListsAndMapsTest {
 
         // and the live value is without it as soon as it follows
         values.refreshNames(States.seen(state));
-        values.follow(States.seen(state)).join();
+        values.update(States.seen(state)).join();
         assertThat(element.get()).isEqualTo(Optional.empty());
     }
 
@@ -268,7 +268,7 @@ class ListsAndMapsTest {
 
             // and then everybody sees the form that was written last
             values.refreshNames(States.seen(state));
-            values.follow(States.seen(state)).join();
+            values.update(States.seen(state)).join();
             if (list != null) {
                 lists(config).forEach(it -> assertThat(it.get()).isEqualTo(list));
             }

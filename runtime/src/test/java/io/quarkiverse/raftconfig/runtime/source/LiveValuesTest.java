@@ -81,7 +81,7 @@ class LiveValuesTest {
                 List.of(new Change("price", "1", Expectation.none())))));
         right.publish();
         state.replaceWith(right);
-        values.follow(States.seen(state)).join();
+        values.update(States.seen(state)).join();
 
         // then the value is the right one
         assertThat(price.get()).isEqualTo(1);
@@ -140,7 +140,7 @@ class LiveValuesTest {
         put(null, "many.of.b", "2");
         values.mapping(Many.class, "many");
         values.refreshNames(States.seen(state));
-        values.follow(States.seen(state)).join();
+        values.update(States.seen(state)).join();
 
         // then the new name is not missed
         assertThat(((Many) many.get()).of()).isEqualTo(Map.of("a", "1", "b", "2"));
@@ -188,7 +188,7 @@ class LiveValuesTest {
         // then it shows that change and nothing later, which it shows next
         assertThat(((Pair) pair.get()).first()).isEqualTo("2");
         assertThat(((Pair) pair.get()).second()).isEqualTo(1);
-        values.follow(States.seen(state)).join();
+        values.update(States.seen(state)).join();
         assertThat(((Pair) pair.get()).second()).isEqualTo(3);
     }
 
@@ -233,7 +233,7 @@ class LiveValuesTest {
         state.publish();
         if (values != null) {
             values.refreshNames(States.seen(state));
-            values.follow(States.seen(state)).join();
+            values.update(States.seen(state)).join();
         }
     }
 

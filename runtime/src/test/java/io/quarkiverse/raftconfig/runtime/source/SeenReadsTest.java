@@ -8,13 +8,13 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
-import io.quarkiverse.raftconfig.runtime.uses.Readers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
 import io.quarkiverse.raftconfig.runtime.schema.Dependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.uses.Readers;
 import io.smallrye.config.FallbackConfigSourceInterceptor;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -29,10 +29,11 @@ class SeenReadsTest {
             .withInterceptors(interceptor, new FallbackConfigSourceInterceptor(Map.of("rate.new", "former"))).build();
     private final NameRules names = new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of("rate.*"), List.of("rate.*"));
     private final Schema schema = Schema.of(getClass().getClassLoader());
-    private final Dependents readers = new Dependents(schema, config, source, seen, List::of);
+    private final Dependents dependents = new Dependents(schema, config, source, seen, List::of);
     private final LiveParts parts = new LiveParts(ClearState.EMPTY::seen, Runnable::run);
-    private final PropertyUses uses = new PropertyUses(schema, seen, readers, names, config.getProfiles(), parts,
-            new Readers(schema, seen, readers, parts, new Readers.Start(ClearState.EMPTY.after(List.of()), Set.of(), false)));
+    private final PropertyUses uses = new PropertyUses(schema, seen, dependents,
+            new Readers(schema, seen, dependents, parts, new Readers.Start(ClearState.EMPTY.after(List.of()), Set.of(), false)),
+            names, config.getProfiles());
 
     @Test
     void whatTheStartAsksForNeedsARestartHoweverOftenItAsks() {

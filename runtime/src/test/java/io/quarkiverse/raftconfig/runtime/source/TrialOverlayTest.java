@@ -78,7 +78,7 @@ class TrialOverlayTest {
 
     private void follow() {
         values.refreshNames(seen());
-        values.follow(seen()).join();
+        values.update(seen()).join();
     }
 
     private String shown() {
@@ -138,8 +138,8 @@ class TrialOverlayTest {
     void aValueThatCanNotBeReadMakesALiveValueStale() {
         begin(put("price", "many"));
         assertThat(price.get()).isEqualTo(1);
-        assertThat(values.stale().count()).isEqualTo(2);
+        assertThat(values.rejections().count()).isEqualTo(2);
         end();
-        assertThat(values.stale().count()).isZero();
+        assertThat(values.rejections().count()).isZero();
     }
 }

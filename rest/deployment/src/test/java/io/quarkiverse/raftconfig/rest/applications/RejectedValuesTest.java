@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.rest.access.Logins;
-import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
@@ -122,7 +122,7 @@ class RejectedValuesTest {
 
     @Test
     void aLiveValueIsNamedOnlyToThoseWhoWriteItsOwnProperty() {
-        StalePlace stale = new StalePlace("bank.limit as int", "Exception", "bank.limit", Set.of("bank.limit", "fees.limit"));
+        RejectedValues stale = new RejectedValues("bank.limit as int", "Exception", Set.of("bank.limit", "fees.limit"), "bank.limit");
 
         assertThat(stale.among(List.of("%prod.bank.limit"))).extracting("place").isEqualTo("bank.limit as int");
         assertThat(stale.among(List.of("fees.limit"))).asString().contains("fees.limit").doesNotContain("bank");

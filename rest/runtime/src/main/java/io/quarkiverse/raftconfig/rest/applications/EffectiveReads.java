@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -38,7 +39,6 @@ import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.runtime.uses.Usages;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
-import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -94,7 +94,7 @@ public final class EffectiveReads {
         state.table().page(request.prefix(), request.after(), request.limit() + 1).forEach(it -> properties.put(it.name(), it));
         SortedSet<String> all = others.names(request.prefix(), request.after());
         all.addAll(properties.keySet());
-        List<StalePlace> stale = parts.stale();
+        List<RejectedValues> stale = parts.rejections();
         long bytes = 0;
         String last = "";
         for (String name : all) {
@@ -137,7 +137,7 @@ public final class EffectiveReads {
         return view;
     }
 
-    private ObjectNode view(Property property, boolean environment, List<StalePlace> stale) {
+    private ObjectNode view(Property property, boolean environment, List<RejectedValues> stale) {
         String name = property.name();
         Shadows.Winner winner = shadows.winner(property, Name.of(name).withoutProfile());
         boolean tried = shadows.isTried(name);
@@ -166,7 +166,7 @@ public final class EffectiveReads {
     }
 
     /** Returns whether a place has rejected the present value of {@code name}. */
-    private static boolean addRejections(ObjectNode view, String name, List<StalePlace> stale) {
+    private static boolean addRejections(ObjectNode view, String name, List<RejectedValues> stale) {
         stale.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
                 .forEach(it -> view.withArray("rejectedBy").addObject().put("place", it.place()).put("reason", it.reason()));
         return view.has("rejectedBy");

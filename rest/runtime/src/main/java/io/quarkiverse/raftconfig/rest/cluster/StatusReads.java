@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.cluster;
 
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,6 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.uses.OldValues;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
-import io.quarkiverse.raftconfig.runtime.source.StalePlace;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -109,7 +109,7 @@ public final class StatusReads {
                 .put("wayOut", wayOut(status))
                 .put("place", status.place().name())
                 .put("waitingFor", status.waitingFor());
-        parts.stale().stream().map(StalePlace::description).forEach(view.putArray("stale")::add);
+        parts.rejections().stream().map(RejectedValues::description).forEach(view.putArray("stale")::add);
         if (settings.startupValues() != null) {
             view.put("startupValues", settings.startupValues());
         }

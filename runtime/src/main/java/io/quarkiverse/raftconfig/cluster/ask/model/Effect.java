@@ -2,13 +2,13 @@ package io.quarkiverse.raftconfig.cluster.ask.model;
 
 import java.util.Locale;
 
-/** When the application sees a new value. */
+/** When the application has a new value. The earliest comes first. */
 public enum Effect {
     /** At once, in at least one place. */
     LIVE,
-    /** After a restart: each place that declares the property keeps its value until then, or the property is held. */
+    /** After a restart: no place is known to get the value earlier, or {@code live=safe} holds the property. */
     RESTART,
-    /** No place declares the property. Code may still read it by name. */
+    /** The application neither declares the property nor was seen to read it, or only reads it before the node starts. */
     UNUSED;
 
     /** The name in the HTTP API. */
