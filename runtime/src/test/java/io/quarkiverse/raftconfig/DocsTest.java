@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -27,10 +29,12 @@ class DocsTest {
     @Test
     void everyLinkLeadsSomewhere() throws IOException {
         assertThat(pages()).hasSizeGreaterThan(20);
+        Map<Path, List<String>> anchors = new HashMap<>();
         assertThat(wrong(LINK, (page, link) -> {
             Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
             boolean toHeading = link.group(2) != null && target.toString().endsWith(".md");
-            return Files.exists(target) && (!toHeading || anchors(target).contains(link.group(2)));
+            return Files.exists(target) && (!toHeading
+                    || anchors.computeIfAbsent(target.normalize(), DocsTest::anchors).contains(link.group(2)));
         })).isEmpty();
     }
 

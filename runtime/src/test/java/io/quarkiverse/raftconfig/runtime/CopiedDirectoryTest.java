@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
@@ -30,11 +31,11 @@ class CopiedDirectoryTest {
                     .until(() -> nodes.status("b").caughtUp() && nodes.status("b").reachableVoters() == 3);
             long term = nodes.status("a").term();
 
-            // when the copy is started beside the node
-            nodes.startAs("b", "copy");
+            // when the copy is started beside the node, with a short election timeout
+            nodes.startAs("b", "copy", Map.of("election-timeout", "1s"));
 
-            // then for longer than an election takes there is no election, and the copy is connected with nobody
-            await().during(Duration.ofSeconds(7)).atMost(Duration.ofSeconds(60)).until(() -> Stream.of("a", "b", "c")
+            // then for longer than its election would take there is no election, and the copy is connected with nobody
+            await().during(Duration.ofSeconds(3)).atMost(Duration.ofSeconds(60)).until(() -> Stream.of("a", "b", "c")
                     .allMatch(name -> nodes.status(name).term() == term && nodes.status(name).reachableVoters() == 3)
                     && nodes.status("copy").reachableVoters() == 1);
             assertThat(nodes.status("copy").leader()).isNull();

@@ -160,7 +160,7 @@ class FileCredentialsTest {
             FeedLink link = onLoop(there, () -> follower.dial("127.0.0.1:" + port));
 
             // then each knows the certificate of the other
-            assertThat(accepted.get(10, TimeUnit.SECONDS)).isEqualTo("a true");
+            assertThat(accepted.get(60, TimeUnit.SECONDS)).isEqualTo("a true");
             assertThat(onLoop(there, () -> CompletableFuture.completedFuture(link.name()))).isEqualTo("a");
             onLoop(there, follower::close);
             onLoop(here, member::close);
@@ -215,7 +215,7 @@ class FileCredentialsTest {
     private static <T> T onLoop(VertxLoop loop, Supplier<CompletionStage<T>> task) throws Exception {
         CompletableFuture<CompletionStage<T>> begun = new CompletableFuture<>();
         loop.execute(() -> begun.complete(task.get()));
-        return begun.get(10, TimeUnit.SECONDS).toCompletableFuture().get(10, TimeUnit.SECONDS);
+        return begun.get(60, TimeUnit.SECONDS).toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     @Test

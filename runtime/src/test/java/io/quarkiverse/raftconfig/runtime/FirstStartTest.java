@@ -66,6 +66,6 @@ class FirstStartTest {
     private EmbeddedNode start(LaunchMode launchMode, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.put("data-dir", directory.resolve("data").toString());
-        return NodeStart.start(TestSettings.read(launchMode, all));
+        return NodeStart.start(TestSettings.patient(launchMode, all));
     }
 }

@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -25,10 +26,12 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Role;
@@ -46,7 +49,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 /** Nodes that follow a cluster of one, over real sockets. */
 class FollowingNodesTest {
     private static final String SECRET = "a secret that only the nodes of this test have";
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;
@@ -63,7 +66,7 @@ class FollowingNodesTest {
     void aFollowerNeedsATokenAndGetsEachChange() throws Exception {
         // given a member with a property, and a follower that has only a token
         EmbeddedNode member = startMember("orders.");
-        write(member, "greeting", "hello");
+        writeAndServe(member, "greeting", "hello");
         EmbeddedNode follower = follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text()));
 
         // then it has the property, and gets each change
@@ -75,7 +78,7 @@ class FollowingNodesTest {
         // and the member counts it, also for those who wait for all followers
         await().atMost(ONE_MINUTE).until(() -> member.node().followers().below().followers() == 1);
         for (EmbeddedNode node : List.of(member, follower)) {
-            assertThat(node.node().awaitOnFollowers(2, 5000).toCompletableFuture().get(10, TimeUnit.SECONDS))
+            assertThat(node.node().awaitOnFollowers(2, TIMEOUT.toMillis()).toCompletableFuture().get(60, TimeUnit.SECONDS))
                     .isEqualTo(new Reply.Awaited(1, 0, 0));
         }
     }
@@ -85,7 +88,7 @@ class FollowingNodesTest {
         // given a member of another application, with a shared and an own value
         EmbeddedNode member = startMember("%orders.");
         write(member, "%prod.greeting", "shared");
-        write(member, "%orders.greeting", "own");
+        writeAndServe(member, "%orders.greeting", "own");
 
         // when the configuration of a follower is built as in an application
         SmallRyeConfigBuilder builder = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile("prod")
@@ -128,7 +131,8 @@ class FollowingNodesTest {
 
         // and a linearizable read shows what was written through the member just before
         write(member, "greeting", "hello");
-        assertThat(follower.node().readLinearizable(5000).toCompletableFuture().get(10, TimeUnit.SECONDS).find("greeting"))
+        assertThat(follower.node().readLinearizable(TIMEOUT.toMillis()).toCompletableFuture().get(60, TimeUnit.SECONDS)
+                .find("greeting"))
                 .isNotNull();
     }
 
@@ -242,7 +246,7 @@ class FollowingNodesTest {
     }
 
     private EmbeddedNode start(Map<String, String> settings) {
-        EmbeddedNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, settings));
+        EmbeddedNode node = NodeStart.start(TestSettings.patient(LaunchMode.TEST, settings));
         nodes.push(node);
         return node;
     }
@@ -256,9 +260,26 @@ class FollowingNodesTest {
         return node.node().state().get(name).map(Property::value).orElse("");
     }
 
+    /** A member serves a write a moment after it has acknowledged it. A follower that starts in between gets the old state. */
+    private static void writeAndServe(EmbeddedNode member, String name, String value) throws Exception {
+        CompletableFuture<Void> served = new CompletableFuture<>();
+        // Listeners are called in order, and that of the port for followers is there already.
+        member.node().addListener(new NodeListener() {
+            @Override
+            public void stateChanged(PublishedState before, PublishedState after) {
+                if (after.get(name).isPresent()) {
+                    served.complete(null);
+                }
+            }
+        });
+        write(member, name, value);
+        served.get(60, TimeUnit.SECONDS);
+    }
+
     /** As {@code ConfigClient} does: with a key, so that it is done once. */
     private static Outcome write(EmbeddedNode through, String name, String value) throws Exception {
-        return through.node().propose(change(name, value, name + value), 5000).toCompletableFuture().get(10, TimeUnit.SECONDS);
+        return through.node().propose(change(name, value, name + value), TIMEOUT.toMillis()).toCompletableFuture().get(60,
+                TimeUnit.SECONDS);
     }
 
     private static Transaction change(String name, String value, @Nullable String key) {

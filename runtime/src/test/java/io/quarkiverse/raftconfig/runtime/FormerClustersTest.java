@@ -116,7 +116,7 @@ class FormerClustersTest {
     }
 
     private EmbeddedNode start(Map<String, String> settings) {
-        EmbeddedNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, settings));
+        EmbeddedNode node = NodeStart.start(TestSettings.patient(LaunchMode.TEST, settings));
         nodes.push(node);
         return node;
     }
@@ -137,7 +137,7 @@ class FormerClustersTest {
                 member.encryption());
         ConfigClient client = new ConfigClient(member.node(), validator,
                 new QuarkusCallingThread(FormerClustersTest.class.getClassLoader(), "test", member.times()), 0);
-        new TestWrites.Restoring(client).restore(backup, false, Duration.ofSeconds(10)).await().atMost(Duration.ofSeconds(60));
+        new TestWrites.Restoring(client).restore(backup, false, Duration.ofSeconds(60)).await().atMost(Duration.ofSeconds(60));
     }
 
     private static ClusterId cluster(EmbeddedNode node) {
@@ -147,6 +147,6 @@ class FormerClustersTest {
     private static void write(EmbeddedNode through, String value) throws Exception {
         Transaction transaction = new Transaction("test", null, null,
                 List.of(new Transaction.Change("greeting", value, Expectation.none())));
-        through.node().propose(transaction, 5000).toCompletableFuture().get(10, TimeUnit.SECONDS);
+        through.node().propose(transaction, 60_000).toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 }

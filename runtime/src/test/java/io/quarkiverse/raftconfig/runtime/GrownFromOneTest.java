@@ -6,14 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
-import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -46,11 +43,7 @@ class GrownFromOneTest {
             seats.put(new NodeId("a"), new WantedMember(null, true));
             seats.put(new NodeId("b"), new WantedMember(nodes.address("b"), true));
             var joining = nodes.beginJoiner("b", "a");
-            await().atMost(PATIENCE).ignoreExceptions()
-                    .until(() -> nodes.cluster("a")
-                            .askLeader(new PeerRequest.ChangeMembership(5_000,
-                                    new MembershipRequest(nodes.status("a").membershipIndex(), seats)))
-                            .toCompletableFuture().get(10, TimeUnit.SECONDS) != null);
+            nodes.changeMembers("a", seats);
             nodes.add("b", joining);
 
             // when the other is started again

@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.Objects;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +15,7 @@ class InterruptedStopTest {
             // given a leader, which has something to hand over when it stops
             nodes.found();
             nodes.write("a", "1");
-            String leader = Objects.requireNonNull(nodes.status("a").leader()).value();
+            String leader = nodes.leader("a");
 
             // when a thread stops it that was interrupted
             Thread.currentThread().interrupt();

@@ -11,15 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
-import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -47,18 +44,15 @@ class Ipv6Test {
 
             // then it becomes a member, at the address that it is bound to
             nodes.write("d", "joined");
-            assertThat(nodes.status("a").membership().addresses()).containsEntry(new NodeId("d"), nodes.address("d"));
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(nodes.status("a").membership().addresses())
+                    .containsEntry(new NodeId("d"), nodes.address("d")));
 
             // and an administrator can make it a voter, naming its address
             SortedMap<NodeId, WantedMember> seats = new TreeMap<>();
             for (String name : List.of("a", "b", "c", "d")) {
                 seats.put(new NodeId(name), new WantedMember(nodes.address(name), true));
             }
-            await().atMost(PATIENCE).ignoreExceptions()
-                    .until(() -> nodes.cluster("a")
-                            .askLeader(new PeerRequest.ChangeMembership(5_000,
-                                    new MembershipRequest(nodes.status("a").membershipIndex(), seats)))
-                            .toCompletableFuture().get(10, TimeUnit.SECONDS) != null);
+            nodes.changeMembers("a", seats);
             await().atMost(PATIENCE).until(() -> nodes.status("d").membership().voters().size() == 4);
         }
     }

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -21,11 +23,15 @@ import java.util.stream.Stream;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.node.Cluster;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 
@@ -37,7 +43,8 @@ final class LocalNodes implements AutoCloseable {
     private final String host;
     private final SortedMap<String, EmbeddedNode> nodes = new TreeMap<>();
     private final SortedMap<String, Integer> ports = new TreeMap<>();
-    private final Map<String, String> sharedSettings = new HashMap<>();
+    /** Short, because some tests wait for an election. So a stall of the machine may cause one at any time. */
+    private String electionTimeout = "1s";
 
     /** @param others have a port and a directory too */
     LocalNodes(Path parent, String... others) {
@@ -51,9 +58,9 @@ final class LocalNodes implements AutoCloseable {
         Stream.concat(MEMBERS.stream(), Stream.of(others)).forEach(name -> ports.put(name, Ports.free()));
     }
 
-    /** Raises the election timeout, so that a short stall on a busy machine causes no election. */
+    /** Raises the election timeout, so that a stall of the machine causes no election. */
     LocalNodes toleratingStalls() {
-        sharedSettings.put("election-timeout", "3s");
+        electionTimeout = "10s";
         return this;
     }
 
@@ -63,7 +70,7 @@ final class LocalNodes implements AutoCloseable {
         try {
             Map<String, CompletableFuture<EmbeddedNode>> starts = new TreeMap<>();
             for (String name : MEMBERS) {
-                starts.put(name, CompletableFuture.supplyAsync(() -> begin(name, name), starters));
+                starts.put(name, CompletableFuture.supplyAsync(() -> begin(name, name, members()), starters));
             }
             for (var start : starts.entrySet()) {
                 nodes.put(start.getKey(), start.getValue().get(60, TimeUnit.SECONDS));
@@ -74,12 +81,14 @@ final class LocalNodes implements AutoCloseable {
     }
 
     void start(String name) {
-        startAs(name, name);
+        startAs(name, name, Map.of());
     }
 
     /** @param name of the process, its port and its directory */
-    void startAs(String nodeId, String name) {
-        nodes.put(name, begin(nodeId, name));
+    void startAs(String nodeId, String name, Map<String, String> others) {
+        Map<String, String> settings = new HashMap<>(members());
+        settings.putAll(others);
+        nodes.put(name, begin(nodeId, name, settings));
     }
 
     /** As in production, on the data of an earlier start, and with other settings. */
@@ -118,9 +127,9 @@ final class LocalNodes implements AutoCloseable {
         return host.contains(":") ? "[::1]:" + port : host + ":" + port;
     }
 
-    private EmbeddedNode begin(String nodeId, String name) {
-        return begin(nodeId, name, Map.of("members",
-                MEMBERS.stream().map(member -> member + "=" + address(member)).collect(Collectors.joining(","))));
+    private Map<String, String> members() {
+        return Map.of("members",
+                MEMBERS.stream().map(member -> member + "=" + address(member)).collect(Collectors.joining(",")));
     }
 
     private EmbeddedNode begin(String nodeId, String name, Map<String, String> others) {
@@ -130,9 +139,9 @@ final class LocalNodes implements AutoCloseable {
     private EmbeddedNode begin(LaunchMode launchMode, String nodeId, String name, Map<String, String> others) {
         Map<String, String> settings = new HashMap<>(Map.of("node-id", nodeId, "data-dir", directory(name).toString(),
                 "peer.host", host, "peer.port", String.valueOf(ports.get(name))));
-        settings.putAll(sharedSettings);
+        settings.put("election-timeout", electionTimeout);
         settings.putAll(others);
-        return NodeStart.start(TestSettings.read(launchMode, settings));
+        return NodeStart.start(TestSettings.patient(launchMode, settings));
     }
 
     void stop(String name) {
@@ -171,13 +180,26 @@ final class LocalNodes implements AutoCloseable {
         return property != null && property.value().equals(value);
     }
 
-    /** Through any node, once there is a leader. */
+    /** Through any node, once there is a leader. The key lets it be applied once, however often it is sent. */
     void write(String through, String value) {
-        Transaction transaction = new Transaction("test", null, null,
+        Transaction transaction = new Transaction("test", null, UUID.randomUUID().toString(),
                 List.of(new Transaction.Change("greeting", value, Expectation.none())));
         await().atMost(Duration.ofSeconds(60)).ignoreExceptionsMatching(LocalNodes::isRefusal)
-                .until(() -> node(through).node().propose(transaction, 5000).toCompletableFuture().get(10,
+                .until(() -> node(through).node().propose(transaction, 5000).toCompletableFuture().get(60,
                         TimeUnit.SECONDS) instanceof Outcome.Applied);
+    }
+
+    /** Asks again after an election, and while a new member has not connected. */
+    void changeMembers(String through, SortedMap<NodeId, WantedMember> members) {
+        await().atMost(ONE_MINUTE).ignoreExceptionsMatching(LocalNodes::isRefusal).until(() -> cluster(through)
+                .askLeader(new PeerRequest.ChangeMembership(5_000,
+                        new MembershipRequest(status(through).membershipIndex(), members)))
+                .toCompletableFuture().get(60, TimeUnit.SECONDS) != null);
+    }
+
+    /** The leader that this node knows, once it knows one. */
+    String leader(String name) {
+        return Objects.requireNonNull(await().atMost(ONE_MINUTE).until(() -> status(name).leader(), Objects::nonNull)).value();
     }
 
     private static boolean isRefusal(Throwable failure) {

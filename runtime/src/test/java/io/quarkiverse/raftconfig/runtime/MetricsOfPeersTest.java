@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -17,8 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
-import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkus.micrometer.runtime.MicrometerMetricsFactory;
@@ -42,9 +38,7 @@ class MetricsOfPeersTest {
             // when one is removed
             SortedMap<NodeId, WantedMember> rest = new TreeMap<>();
             Stream.of("a", "b").forEach(it -> rest.put(new NodeId(it), new WantedMember(null, true)));
-            PeerRequest.ChangeMembership removal = new PeerRequest.ChangeMembership(5_000,
-                    new MembershipRequest(nodes.status("a").membershipIndex(), rest));
-            assertThat(nodes.cluster("a").askLeader(removal).toCompletableFuture().get(10, TimeUnit.SECONDS)).isNotNull();
+            nodes.changeMembers("a", rest);
 
             // then its metrics disappear
             await().atMost(PATIENCE).until(() -> peers(registry).equals(List.of("b")));

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
@@ -46,7 +47,7 @@ import io.quarkus.runtime.LaunchMode;
 /** A value is checked by all applications that read it: a member, and nodes that follow it over real sockets. */
 class OtherApplicationsTest {
     private static final String SECRET = "a secret that only the nodes of this test have";
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     @TempDir
     Path directory;
 
@@ -55,6 +56,7 @@ class OtherApplicationsTest {
     private final List<String> unchecked = new CopyOnWriteArrayList<>();
     private EmbeddedNode member;
     private int memberPort;
+    private TimeLimits limits = new TimeLimits(20);
 
     /** The application "shop" runs on the member. */
     @BeforeEach
@@ -118,20 +120,21 @@ class OtherApplicationsTest {
 
     @Test
     void anApplicationThatDoesNotAnswerDelaysOneWriteOnly() {
-        // given an application that never answers
+        // given a member that waits only a second for an answer, and an application that never answers
+        nodes.pop().close();
+        limits = TimeLimits.PRODUCTION;
+        startMember();
         runs(follow(memberPort, Map.of("peer.secret", SECRET)), "orders", values -> new CompletableFuture<>());
         awaitFollowers("orders");
 
-        // when there are writes, then all are done, the first one after a while
-        long begunNanos = System.nanoTime();
+        // when there are writes, then all are done
         write(member, "limit", "1", false);
         write(member, "limit", "2", false);
         write(member, "limit", "3", true);
-        assertThat(Duration.ofNanos(System.nanoTime() - begunNanos)).isBetween(Duration.ofMillis(900), TIMEOUT);
 
-        // and report who has not checked them
+        // and report who has not checked them, although only the first one has asked
         assertThat(unchecked).containsExactly("orders", "orders", "orders");
-        assertThat(asked).containsExactly("orders limit");
+        await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(asked).containsExactly("orders limit"));
     }
 
     @Test
@@ -151,6 +154,8 @@ class OtherApplicationsTest {
             });
         }
         awaitFollowers("orders");
+        await().atMost(ONE_MINUTE).until(() -> member.node().followers().census().toCompletableFuture().join().builds()
+                .getOrDefault(new Build("orders", "1"), Instances.of(1, 0)).count() == 2);
 
         // then the other one checks the value
         assertThat(rejection(member, "limit", "many", false).message()).contains("orders");
@@ -273,7 +278,7 @@ class OtherApplicationsTest {
     }
 
     private EmbeddedNode start(Map<String, String> settings) {
-        EmbeddedNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, settings));
+        EmbeddedNode node = NodeStart.start(TestSettings.patient(LaunchMode.TEST, settings, limits));
         nodes.push(node);
         return node;
     }

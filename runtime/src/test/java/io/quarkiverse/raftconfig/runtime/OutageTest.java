@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.quarkiverse.raftconfig.cluster.follow.Timing;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.health.Checks;
 import io.quarkiverse.raftconfig.log.Logged;
@@ -111,17 +113,20 @@ class OutageTest {
     @Test
     void aFollowerCanStartWithItsDeployedValuesAndFollowsLater() {
         // when a follower may start without values, and finds no member
+        long beforeMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         EmbeddedNode follower;
         try (Logged logged = Logged.forOperators()) {
             follower = follow(Map.of("startup.mode", "best-effort", "startup.timeout", "200ms", "health.readiness", "once"));
-            assertThat(logged.messages()).singleElement().asString().contains("deployed values", members.address(FEED));
+            // A slow start also logs that it waits.
+            assertThat(logged.messages()).filteredOn(it -> !it.startsWith("RAFTCFG01202")).singleElement().asString()
+                    .contains("deployed values", members.address(FEED));
         }
 
         // then it has started, and is ready after a short wait
         assertThat(Checks.started(follower)).isEqualTo(Checks.UP);
         await().atMost(ONE_MINUTE).until(() -> Checks.ready(follower).equals(Checks.UP));
         assertThat(Checks.store(follower)).startsWith("waiting for a node that it can follow");
-        assertThat(follower.ageMillis()).isBetween(5_000L, 120_000L);
+        assertThat(follower.ageMillis()).isBetween(Timing.START_MILLIS, follower.node().nowMillis() - beforeMillis);
 
         // and it gets the values when there is a member
         members.start("a", serving());
@@ -166,7 +171,8 @@ class OutageTest {
     @Test
     void aCommandWithoutAClusterFoundsNoneAndCanRunTwice() {
         for (int i = 0; i < 2; i++) {
-            EmbeddedNode command = NodeStart.start(TestSettings.read(LaunchMode.NORMAL, Map.of("startup.mode", "best-effort")));
+            EmbeddedNode command = NodeStart
+                    .start(TestSettings.patient(LaunchMode.NORMAL, Map.of("startup.mode", "best-effort")));
             followers.push(command);
 
             assertThat(command.status().role()).isEqualTo(Role.OBSERVER);
@@ -190,7 +196,7 @@ class OutageTest {
         // Without it, a test does not follow.
         settings.put("node-id", "follower");
         settings.putAll(others);
-        followers.push(NodeStart.start(TestSettings.read(LaunchMode.TEST, settings)));
+        followers.push(NodeStart.start(TestSettings.patient(LaunchMode.TEST, settings)));
         return followers.element();
     }
 }

@@ -7,6 +7,7 @@ import static org.awaitility.Durations.ONE_MINUTE;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +38,7 @@ class RecoveredClusterTest {
             assertThat(tool("verify", directory)).isZero();
 
             // then c leads alone, shows what was there, and takes writes
-            nodes.start("c");
+            nodes.startAs("c", "c", Map.of("election-timeout", "10s"));
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> nodes.status("c").role() == Role.LEADER && nodes.status("c").caughtUp());
             assertThat(nodes.shows("c", "before")).isTrue();

@@ -69,7 +69,7 @@ class RefusedStartTest {
 
     @Test
     void ofADirectoryThatAnotherNodeUses() {
-        try (EmbeddedNode first = NodeStart.start(TestSettings.read(LaunchMode.NORMAL, alone()))) {
+        try (EmbeddedNode first = NodeStart.start(TestSettings.patient(LaunchMode.NORMAL, alone()))) {
             assertRefused(start(alone()), "quarkus.raft-config.data-dir", data().toString(), "in use");
             assertThat(first.node().status().degraded()).isNull();
         }
@@ -94,7 +94,7 @@ class RefusedStartTest {
     @Test
     void ofADirectoryThatIsDamaged() throws IOException {
         // given the data of a node, of which some bytes have changed
-        NodeStart.start(TestSettings.read(LaunchMode.NORMAL, alone())).close();
+        NodeStart.start(TestSettings.patient(LaunchMode.NORMAL, alone())).close();
         Path damaged = largestFile();
         byte[] bytes = Files.readAllBytes(damaged);
         for (int i = 0; i < 1024; i++) {
@@ -119,7 +119,7 @@ class RefusedStartTest {
 
     @Test
     void ofANodeThatHasAnotherName() {
-        NodeStart.start(TestSettings.read(LaunchMode.NORMAL, alone())).close();
+        NodeStart.start(TestSettings.patient(LaunchMode.NORMAL, alone())).close();
         Map<String, String> settings = alone();
         settings.put("node-id", "b");
         assertRefused(start(settings), "quarkus.raft-config.node-id", "node a", data().toString());
@@ -164,12 +164,14 @@ class RefusedStartTest {
     void ofAFirstMemberThatIsNotWhereItIsSaidToBe() {
         Map<String, String> settings = three("b");
         settings.put("members", "a=127.0.0.1:1,b=127.0.0.1:" + port);
-        settings.put("startup.timeout", "3s");
-        assertRefused(start(settings), "quarkus.raft-config.startup.timeout", "a: it accepts no connection");
+        settings.put("startup.timeout", "1s");
+        // On a slow machine, a start may time out before its first connection has failed.
+        await().atMost(ONE_MINUTE).untilAsserted(
+                () -> assertRefused(start(settings), "quarkus.raft-config.startup.timeout", "a: it accepts no connection"));
     }
 
     private static ThrowingCallable start(Map<String, String> settings) {
-        return () -> NodeStart.start(TestSettings.read(LaunchMode.NORMAL, settings)).close();
+        return () -> NodeStart.start(TestSettings.patient(LaunchMode.NORMAL, settings)).close();
     }
 
     private static void assertRefused(ThrowingCallable start, String... said) {

@@ -72,7 +72,7 @@ class TrialsOfFollowersTest {
 
     @Test
     void oneInstanceOfEachApplicationTriesAValueFirst() throws Exception {
-        ConductedTrial conducted = conduct();
+        ConductedTrial conducted = conduct(10_000);
         await().atMost(ONE_MINUTE).until(() -> users().size() == 2);
         assertThat(users()).contains("shop").contains("orders");
 
@@ -86,7 +86,8 @@ class TrialsOfFollowersTest {
 
     @Test
     void anInstanceThatDisappearsEndsTheTrialForAll() throws Exception {
-        ConductedTrial conducted = conduct();
+        // The first step lasts until the instance has disappeared.
+        ConductedTrial conducted = conduct(600_000);
         await().atMost(ONE_MINUTE).until(() -> users().size() == 2);
         App lost = apps.stream().filter(it -> it.tries && it.name.equals("orders")).findFirst().orElseThrow();
         nodes.remove(lost.node);
@@ -104,7 +105,7 @@ class TrialsOfFollowersTest {
     void anApplicationThatIsLeftOutCanNotPreventAWrite() throws Exception {
         // given orders that have a problem, and a trial without them
         isBad = true;
-        ConductedTrial conducted = conduct("orders");
+        ConductedTrial conducted = conduct(5_000, "orders");
 
         // then only the shop tries the value, and agrees
         assertThat(verdict(conducted).reason()).isEqualTo(Reason.AGREED);
@@ -118,21 +119,21 @@ class TrialsOfFollowersTest {
     }
 
     private static Verdict verdict(ConductedTrial conducted) throws Exception {
-        return conducted.verdict().toCompletableFuture().get(40, TimeUnit.SECONDS);
+        return conducted.verdict().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
-    private ConductedTrial conduct(String... leftOut) {
+    private ConductedTrial conduct(long millis, String... leftOut) {
         Cluster cluster = Objects.requireNonNull(member.node().cluster());
         Transaction values = new Transaction("", null, null,
                 List.of(new Transaction.Change("greeting", "new", Expectation.none())));
-        return cluster.conduct(new ConductedTrial.Values(new Frame.About(List.of("greeting"), "ann", "a", 10_000, 0, ""), 0,
+        return cluster.conduct(new ConductedTrial.Values(new Frame.About(List.of("greeting"), "ann", "a", millis, 0, ""), 0,
                 Bytes.wrap(CommandCodec.encode(values)), List.of(leftOut), false,
                 () -> false, progress -> {
                 }));
     }
 
     private EmbeddedNode start(String application, Map<String, String> settings) {
-        EmbeddedNode node = NodeStart.start(TestSettings.read(LaunchMode.TEST, new HashMap<>(settings)));
+        EmbeddedNode node = NodeStart.start(TestSettings.patient(LaunchMode.TEST, new HashMap<>(settings)));
         nodes.add(node);
         App app = new App(application, node);
         apps.add(app);

@@ -48,7 +48,7 @@ class TrialsOfNodesTest {
 
             // when the value is tried, and nobody objects
             ConductedTrial conducted = conduct((RaftNode) nodes.raft("a"));
-            Verdict verdict = conducted.verdict().toCompletableFuture().get(30, TimeUnit.SECONDS);
+            Verdict verdict = conducted.verdict().toCompletableFuture().get(60, TimeUnit.SECONDS);
 
             // then all use it, and nobody after the end
             assertThat(verdict.reason()).as("%s", verdict).isEqualTo(Reason.AGREED);

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -96,7 +95,7 @@ class WriteSpansTest {
         for (String name : NAMES) {
             nodes.node(name).times().traceWith(new WriteSpans(name, nodes.node(name)::isOnLoop, () -> SDK));
         }
-        leader = Objects.requireNonNull(nodes.status("a").leader()).value();
+        leader = nodes.leader("a");
         follower = NAMES.stream().filter(name -> !name.equals(leader)).findFirst().orElseThrow();
     }
 
@@ -117,7 +116,7 @@ class WriteSpansTest {
         Span request = SDK.getTracer("test").spanBuilder("request").startSpan();
         Outcome.Applied applied;
         try (Scope scope = request.makeCurrent()) {
-            applied = (Outcome.Applied) write(follower, Expectation.none(), 5_000);
+            applied = (Outcome.Applied) write(follower, Expectation.none(), 60_000);
         }
 
         // then the write is below the request, and the commit by the leader below the write
@@ -144,7 +143,7 @@ class WriteSpansTest {
     @Test
     void aWriteThroughTheLeaderIsOneSpan() throws Exception {
         // when a write does not meet its expectation
-        assertThat(write(leader, Expectation.absent(), 5_000)).isInstanceOf(Outcome.Mismatch.class);
+        assertThat(write(leader, Expectation.absent(), 60_000)).isInstanceOf(Outcome.Mismatch.class);
 
         // then that is no error
         SpanData write = spans(1).get(0);
@@ -172,9 +171,9 @@ class WriteSpansTest {
 
         // when it writes, and then another one does
         try (Scope scope = request.makeCurrent()) {
-            write(follower, Expectation.none(), 5_000);
+            write(follower, Expectation.none(), 60_000);
         }
-        write(follower, Expectation.none(), 5_000);
+        write(follower, Expectation.none(), 60_000);
 
         // then only the other one has spans
         assertThat(spans(2)).noneMatch(span -> span.getTraceId().equals(request.getSpanContext().getTraceId()));
@@ -183,7 +182,7 @@ class WriteSpansTest {
     private static Outcome write(String through, Expectation expectation, long timeoutMillis) throws Exception {
         Transaction transaction = new Transaction("test", null, null,
                 List.of(new Transaction.Change("greeting", "hello", expectation)));
-        return nodes.raft(through).propose(transaction, timeoutMillis).toCompletableFuture().get(10, TimeUnit.SECONDS);
+        return nodes.raft(through).propose(transaction, timeoutMillis).toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     /** Those of the nodes, once there are {@code count}. */

@@ -63,7 +63,7 @@ class LargestImportTest {
             for (int bytesOfEach : new int[] { 64, 1_000, 64 << 10 }) {
                 byte[] command = CommandCodec
                         .encode(secrets
-                                .encrypted(importOf(bytesOfEach), NameRules.SECRET, Deadline.after(Duration.ofSeconds(5), node))
+                                .encrypted(importOf(bytesOfEach), NameRules.SECRET, Deadline.after(Duration.ofMinutes(1), node))
                                 .join());
                 assertThat(command.length).as("%d each", bytesOfEach).isBetween(IMPORT_BYTES, MESSAGE_BYTES - (1 << 16));
                 store.persist(new StoreWrite(null,
@@ -77,7 +77,7 @@ class LargestImportTest {
     void isRejectedIfItWouldNotFit() {
         // when it has more secrets than a file may have
         assertThatThrownBy(
-                () -> secrets.encrypted(importOf(20), NameRules.SECRET, Deadline.after(Duration.ofSeconds(5), node)).join())
+                () -> secrets.encrypted(importOf(20), NameRules.SECRET, Deadline.after(Duration.ofMinutes(1), node)).join())
                 .hasCauseInstanceOf(LimitExceeded.class);
     }
 }

@@ -41,6 +41,25 @@ class ApplicationsTest implements Followers {
     /** The builds that follow, and the names that each one rejects, whatever it is asked. */
     private final SortedMap<Build, List<String>> rejected = new TreeMap<>();
     private final List<Build> asked = new ArrayList<>();
+    private boolean answers = true;
+
+    @Test
+    void anApplicationThatDoesNotAnswerDelaysOneWriteByASecond() {
+        // given an application that never answers
+        rejects("orders", "limit");
+        answers = false;
+
+        // then the first write waits for a second
+        CompletableFuture<Verdicts> first = beginCheck(List.of(new Change("limit", "5", Expectation.none())));
+        time.passMillis(999);
+        assertThat(first).isNotDone();
+        time.passMillis(2);
+        assertThat(first).isCompletedWithValueMatching(it -> it.unchecked().equals(List.of("orders")));
+
+        // and the next one does not ask
+        assertThat(beginCheck(List.of(new Change("limit", "6", Expectation.none())))).isCompleted();
+        assertThat(asked).hasSize(1);
+    }
 
     @Test
     void theRejectionsOfOneApplicationDoNotTurnOffTheChecksOfAnother() {
@@ -242,8 +261,11 @@ class ApplicationsTest implements Followers {
     }
 
     private Verdicts check(List<Change> changes) {
-        return applications.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, changes), false, false, 5_000).toCompletableFuture()
-                .join();
+        return beginCheck(changes).join();
+    }
+
+    private CompletableFuture<Verdicts> beginCheck(List<Change> changes) {
+        return applications.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, changes), false, false, 5_000).toCompletableFuture();
     }
 
     @Override
@@ -254,6 +276,9 @@ class ApplicationsTest implements Followers {
     @Override
     public CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
         asked.add(question.build());
+        if (!answers) {
+            return new CompletableFuture<>();
+        }
         return CompletableFuture.completedFuture(new Reply.Checked(rejected.getOrDefault(question.build(), List.of()).stream()
                 .map(it -> new Reply.Problem(it, "must be a number")).toList()));
     }

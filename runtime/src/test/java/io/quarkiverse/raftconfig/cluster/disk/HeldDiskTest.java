@@ -80,7 +80,7 @@ class HeldDiskTest {
         closer.start();
         await().atMost(ONE_MINUTE).until(() -> closer.getState() == Thread.State.WAITING || !done.isEmpty());
         go.countDown();
-        writer.get(10, TimeUnit.SECONDS);
+        writer.get(60, TimeUnit.SECONDS);
         closer.join();
 
         // then the write was done first, and later ones failed on their thread

@@ -58,6 +58,9 @@ import io.quarkiverse.raftconfig.raft.SnapshotPoint;
  */
 class InterruptTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** A node reports a disk that has not answered for an election timeout. A stall of the machine must not look like that. */
+    private static final RaftSettings PATIENT = new RaftSettings((int) PATIENCE.toMillis(), 100, 512 << 10, 64, 4 << 20,
+            256L << 20);
     private static final NodeId A = new NodeId("a");
 
     @TempDir
@@ -78,7 +81,7 @@ class InterruptTest {
                 node.put("name" + i, "again");
             }
             await().atMost(PATIENCE).until(() -> node.store.snapshotsHeld.get() > 0);
-            CompletionStage<Void> stopped = node.raft.stop(inTime ? 10_000 : 1);
+            CompletionStage<Void> stopped = node.raft.stop(inTime ? PATIENCE.toMillis() : 1);
             await().atMost(PATIENCE).until(() -> stopped.toCompletableFuture().isDone());
             node.store.holdSnapshot.countDown();
             assertThat(node.threads.awaitEnd(PATIENCE.toMillis())).isTrue();
@@ -161,7 +164,7 @@ class InterruptTest {
 
         Running(Path path) throws Exception {
             store = new WatchedStore(MapDbRaftStore.open(path, null, () -> A, threads.lanes().files()));
-            var settings = TestSettings.of(RaftSettings.DEFAULTS, new TreeMap<>(), 10, 16 << 20, 1024, 10_000, 600_000);
+            var settings = TestSettings.of(PATIENT, new TreeMap<>(), 10, 16 << 20, 1024, 10_000, 600_000);
             raft = RaftNode.start(settings, new RaftNode.Ports(loop, threads.lanes(), store, new Nobody(), new WorkTimes()),
                     new SplittableRandom(1));
             raft.caughtUp().toCompletableFuture().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
@@ -169,13 +172,14 @@ class InterruptTest {
 
         void put(String name, String value) throws Exception {
             var change = new Transaction.Change(name, value, Expectation.none());
-            Outcome outcome = raft.propose(new Transaction("test", null, null, List.of(change)), 10_000).toCompletableFuture()
+            Outcome outcome = raft.propose(new Transaction("test", null, null, List.of(change)), PATIENCE.toMillis())
+                    .toCompletableFuture()
                     .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
             assertThat(outcome).isInstanceOf(Outcome.Applied.class);
         }
 
         void close() throws Exception {
-            raft.stop(10_000).toCompletableFuture().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            raft.stop(PATIENCE.toMillis()).toCompletableFuture().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
             assertThat(threads.awaitEnd(PATIENCE.toMillis())).isTrue();
             loop.close();
         }

@@ -87,7 +87,7 @@ class PowerCutTest {
                 assertThat(disk.isPowerOff()).as("seed %d: %s", seed, e).isTrue();
             } finally {
                 fileThread.shutdownNow();
-                assertThat(fileThread.awaitTermination(10, TimeUnit.SECONDS)).isTrue();
+                assertThat(fileThread.awaitTermination(60, TimeUnit.SECONDS)).isTrue();
             }
             // then the next start finds what it may find
             try (var store = open(disk.afterPowerCut(), Runnable::run)) {

@@ -150,8 +150,8 @@ class FeedTransportTest {
 
     @Test
     void endsLinksWhoseOtherEndIsSilentOrReadsNothing() throws IOException {
-        // given links that may be silent for three seconds, with a silent follower, one that only sends, and a good one
-        FeedSettings impatient = FeedNode.settings(0, 3000);
+        // given links that may be silent for nine seconds, with a silent follower, one that only sends, and a good one
+        FeedSettings impatient = FeedNode.settings(0, 9000);
         FeedNode source = node("a", impatient).open();
         FeedNode follower = node("b", impatient);
         try (Socket silent = greeted(source)) {
@@ -221,7 +221,7 @@ class FeedTransportTest {
     @Test
     void acceptsOnlySoManyFollowers() {
         // given a node with room for 2
-        FeedNode source = node("a", new FeedSettings("127.0.0.1", 0, 2, 100, 3000, 30_000)).open();
+        FeedNode source = node("a", new FeedSettings("127.0.0.1", 0, 2, 100, 30_000, 30_000)).open();
         FeedNode follower = node(PeerSecurity.NONE);
         FeedNode.End first = follower.follow(source);
         follower.follow(source);
@@ -238,7 +238,7 @@ class FeedTransportTest {
     void triesAllAddressesOfAName() {
         // given a name with four addresses, two of which have a node behind them
         FeedNode one = node(PeerSecurity.NONE).open();
-        FeedNode other = node("b", new FeedSettings("127.0.0.3", one.port(), 100, 100, 3000, 30_000)).open();
+        FeedNode other = node("b", new FeedSettings("127.0.0.3", one.port(), 100, 100, 30_000, 30_000)).open();
         FeedNode follower = new FeedNode(PeerSecurity.NONE, List.of("127.0.0.1", "127.0.0.2", "127.0.0.3", "127.0.0.4"));
         nodes.add(follower);
 

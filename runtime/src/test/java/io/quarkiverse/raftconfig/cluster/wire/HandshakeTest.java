@@ -5,7 +5,6 @@ import static io.quarkiverse.raftconfig.cluster.wire.PeerTransportTest.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -168,15 +167,15 @@ class HandshakeTest {
             int dialled = ofFirst.accepted();
 
             // when a process comes with the very identity of one of them
-            long sinceNanos = System.nanoTime();
             TransportNode copy = node(id, 1, ONE);
+            CompletableFuture<Integer> earlyAttempts = copy.callAfter(600, ofCopy::accepted);
             copy.connectThrough(ofCopy, b);
 
             // then it is refused, learns why, and waits longer between its attempts
             soon().untilAsserted(() -> assertThat(copy.notConnected().get(b.replica.node()))
                     .contains("another process that runs").contains("was copied"));
-            soon().until(() -> ofCopy.accepted() >= 8);
-            assertThat(Duration.ofNanos(System.nanoTime() - sinceNanos)).isGreaterThan(Duration.ofMillis(1100));
+            soon().until(() -> ofCopy.accepted() >= 7);
+            assertThat(earlyAttempts.join()).as("after pauses of at least 10, 20, 40 ms and so on").isLessThan(7);
             assertThat(copy.connected).isEmpty();
 
             // and the first one continues undisturbed
@@ -342,7 +341,7 @@ class HandshakeTest {
             public void failed(boolean accepted, String reason) {
                 outcome.complete(reason);
             }
-        }, hello, new HostAndPort("127.0.0.1", node.port()), 2000).start());
-        return outcome.orTimeout(10, TimeUnit.SECONDS).join();
+        }, hello, new HostAndPort("127.0.0.1", node.port()), 60_000).start());
+        return outcome.orTimeout(60, TimeUnit.SECONDS).join();
     }
 }

@@ -32,7 +32,7 @@ class HostilePortTest {
     private static final byte[] EMPTY_SETTINGS = { 0, 0, 0, 4, 0, 0, 0, 0, 0 };
 
     private final List<TransportNode> nodes = new ArrayList<>();
-    private final TransportNode a = node("a", new WireSettings("127.0.0.1", 0, 500, 500, 3000, 1 << 20, 8));
+    private final TransportNode a = node("a", new WireSettings("127.0.0.1", 0, 500, 500, 30_000, 1 << 20, 8));
 
     @AfterEach
     void closeAll() {
@@ -198,7 +198,7 @@ class HostilePortTest {
     @Test
     void letsMembersInThoughOthersTakeAllTheRoom() {
         // given a port with room for 2 nodes that are no members, which are there
-        TransportNode narrow = node("n", new WireSettings("127.0.0.1", 0, 500, 3000, 3000, 1 << 20, 2));
+        TransportNode narrow = node("n", new WireSettings("127.0.0.1", 0, 500, 30_000, 30_000, 1 << 20, 2));
         for (String name : List.of("x", "y")) {
             TransportNode stranger = node(name, TransportNode.settings());
             stranger.connectTo(narrow);
@@ -241,12 +241,12 @@ class HostilePortTest {
                     }
                 });
                 dialler.start();
-                assertThat(dialled.await(10, TimeUnit.SECONDS)).isTrue();
+                assertThat(dialled.await(60, TimeUnit.SECONDS)).isTrue();
 
                 // when the node stops
                 nodes.remove(node);
                 node.close();
-                dialler.join(10_000);
+                dialler.join(60_000);
             }
 
             // then nothing was logged of connections that came too late
@@ -278,7 +278,8 @@ class HostilePortTest {
     }
 
     private static byte[] rest(Socket socket) throws IOException {
-        socket.setSoTimeout(10_000);
+        // Less than the idle timeout of the server, which would close every connection.
+        socket.setSoTimeout(25_000);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         byte[] piece = new byte[1000];
         try {

@@ -26,6 +26,8 @@ import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 
 /** What one node asks of another. */
 class PeerRequestTest {
+    /** Longer than a test waits for an answer. */
+    private static final long TIMEOUT_MILLIS = 600_000;
     private static final PeerRequest QUESTION = new PeerRequest.ReadIndex(1000);
 
     private final List<TransportNode> nodes = new ArrayList<>();
@@ -48,8 +50,8 @@ class PeerRequestTest {
     void isAnsweredInBothDirections() {
         a.answers = (from, request) -> CompletableFuture.completedFuture(new PeerResponse.ReadIndex(11));
         b.answers = (from, request) -> CompletableFuture.completedFuture(new PeerResponse.ReadIndex(22));
-        assertThat(join(a.request(b, QUESTION, 5000))).isEqualTo(new PeerResponse.ReadIndex(22));
-        assertThat(join(b.request(a, QUESTION, 5000))).isEqualTo(new PeerResponse.ReadIndex(11));
+        assertThat(join(a.request(b, QUESTION, TIMEOUT_MILLIS))).isEqualTo(new PeerResponse.ReadIndex(22));
+        assertThat(join(b.request(a, QUESTION, TIMEOUT_MILLIS))).isEqualTo(new PeerResponse.ReadIndex(11));
     }
 
     @Test
@@ -66,7 +68,7 @@ class PeerRequestTest {
         // when many are asked at once, one of them long
         List<CompletableFuture<PeerResponse>> asked = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            asked.add(a.request(b, new PeerRequest.Propose(1000, content(i), null), 10_000));
+            asked.add(a.request(b, new PeerRequest.Propose(1000, content(i), null), TIMEOUT_MILLIS));
         }
         soon().untilAsserted(() -> assertThat(answers).hasSize(100));
         b.loop.execute(() -> answers.forEach(Runnable::run));
@@ -102,8 +104,8 @@ class PeerRequestTest {
                 2);
         var heartbeat = new Message.Heartbeat(a.replica, b.replica, 3, 1, 0);
         CompletableFuture<PeerResponse> answer = a.call(() -> {
-            a.transport.request(b.replica.node(), chunk, 60_000);
-            CompletableFuture<PeerResponse> asked = a.transport.request(b.replica.node(), QUESTION, 60_000)
+            a.transport.request(b.replica.node(), chunk, TIMEOUT_MILLIS);
+            CompletableFuture<PeerResponse> asked = a.transport.request(b.replica.node(), QUESTION, TIMEOUT_MILLIS)
                     .toCompletableFuture();
             a.transport.send(heartbeat);
             return asked;
@@ -137,8 +139,8 @@ class PeerRequestTest {
             asked.complete(request);
             return new CompletableFuture<>();
         };
-        CompletableFuture<PeerResponse> answer = a.request(b, QUESTION, 60_000);
-        assertThat(asked.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo(QUESTION);
+        CompletableFuture<PeerResponse> answer = a.request(b, QUESTION, TIMEOUT_MILLIS);
+        assertThat(asked.orTimeout(60, TimeUnit.SECONDS).join()).isEqualTo(QUESTION);
 
         // when the peer is gone
         nodes.remove(b);
@@ -151,7 +153,7 @@ class PeerRequestTest {
     @Test
     void isAnsweredAsUnknownIfThePeerFailsAtIt() {
         b.answers = (from, request) -> CompletableFuture.failedFuture(new IllegalStateException("s3cret"));
-        assertThat(join(a.request(b, QUESTION, 5000))).isInstanceOfSatisfying(PeerResponse.Failed.class, failed -> {
+        assertThat(join(a.request(b, QUESTION, TIMEOUT_MILLIS))).isInstanceOfSatisfying(PeerResponse.Failed.class, failed -> {
             assertThat(failed.kind()).isEqualTo(RequestFailure.OUTCOME_UNKNOWN);
             assertThat(failed.reason()).doesNotContain("s3cret");
         });
@@ -167,10 +169,10 @@ class PeerRequestTest {
             asked.add(request);
             return request.equals(QUESTION) ? kept : CompletableFuture.completedFuture(new PeerResponse.ReadIndex(22));
         };
-        CompletableFuture<PeerResponse> first = a.request(b, QUESTION, 60_000);
+        CompletableFuture<PeerResponse> first = a.request(b, QUESTION, TIMEOUT_MILLIS);
 
         // when it is asked with a negative timeout
-        CompletableFuture<PeerResponse> second = a.request(b, new PeerRequest.ReadIndex(-1), 60_000);
+        CompletableFuture<PeerResponse> second = a.request(b, new PeerRequest.ReadIndex(-1), TIMEOUT_MILLIS);
 
         // then it hears a question without any time left, and both are answered
         assertThat(join(second)).isEqualTo(new PeerResponse.ReadIndex(22));
@@ -180,6 +182,6 @@ class PeerRequestTest {
     }
 
     private static PeerResponse join(CompletableFuture<PeerResponse> answer) {
-        return answer.orTimeout(20, TimeUnit.SECONDS).join();
+        return answer.orTimeout(60, TimeUnit.SECONDS).join();
     }
 }

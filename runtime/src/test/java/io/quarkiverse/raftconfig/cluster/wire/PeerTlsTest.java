@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -229,22 +230,34 @@ class PeerTlsTest {
         X509Certificate last = first.renew("b");
         second.renew("c");
         revoked.addAll(old);
-        long start = System.nanoTime();
+        List<PeerConnection> before = a.call(() -> List.copyOf(a.transport.peers.connections()));
+        CompletableFuture<Boolean> oneStays = a.callAfter(999,
+                () -> a.transport.peers.connections().stream().anyMatch(before::contains));
         a.transport.certificatesChanged();
 
         // then both connect anew, and the second one stays for a second, in which the first one can come back
-        soon().until(() -> {
-            if (a.call(a.transport::connected).isEmpty()) {
-                assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(1_000_000_000);
-            }
-            return a.connected.size() == 4;
-        });
+        assertThat(oneStays.join()).isTrue();
+        soon().until(() -> a.connected.size() == 4);
 
         // and a peer without a new one can't reconnect
         revoked.add(last);
         a.transport.certificatesChanged();
         awaitReason(b, a, "has a certificate that is not for its node id");
         assertThat(a.isConnectedWith(c)).isTrue();
+    }
+
+    /** A handshake costs milliseconds, which would delay the messages of all peers. */
+    @Test
+    void computesNoHandshakeOnItsLoop() {
+        Keys keys = new Keys();
+        keys.renew("a");
+        TransportNode a = node("a", with(keys, SecretCredentials.of(SECRET, null, new NodeId("a")).trustManager()));
+        TransportNode b = node("b", TransportNode.tls("b", SECRET));
+
+        b.connectTo(a);
+        awaitConnected(a, b);
+
+        assertThat(keys.askedBy).isNotEmpty().doesNotContain(a.call(Thread::currentThread));
     }
 
     /** It would have been trusted before, and perhaps not now. */
@@ -276,7 +289,7 @@ class PeerTlsTest {
         // when it connects again and again, then certificates are shown each time
         for (int i = 1; i <= 3; i++) {
             try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket("127.0.0.1", a.port())) {
-                socket.setSoTimeout(10_000);
+                socket.setSoTimeout(60_000);
                 socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(US_ASCII));
                 assertThat(socket.getInputStream().read()).isNotNegative();
             }
@@ -329,6 +342,7 @@ class PeerTlsTest {
 
     /** Shows a certificate that can be replaced, or none. */
     private static final class Keys extends X509ExtendedKeyManager {
+        private final Set<Thread> askedBy = ConcurrentHashMap.newKeySet();
         private volatile @Nullable X509ExtendedKeyManager now;
 
         /** @return the certificate that is shown from now on */
@@ -339,6 +353,7 @@ class PeerTlsTest {
         }
 
         private <T> @Nullable T of(Function<X509ExtendedKeyManager, @Nullable T> question) {
+            askedBy.add(Thread.currentThread());
             X509ExtendedKeyManager asked = now;
             return asked == null ? null : question.apply(asked);
         }

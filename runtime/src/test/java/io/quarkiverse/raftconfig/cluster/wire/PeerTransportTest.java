@@ -21,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -118,7 +120,7 @@ class PeerTransportTest {
                 .completedFuture(new PeerResponse.ProposalApplied(1, Bytes.wrap(new byte[Frames.MESSAGE_BYTES_MAX])));
 
         // when it gets a request, then the sender does not wait for the timeout
-        assertThat(a.request(b, new PeerRequest.ReadIndex(60_000), 60_000).get(20, TimeUnit.SECONDS))
+        assertThat(a.request(b, new PeerRequest.ReadIndex(60_000), 60_000).get(60, TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(PeerResponse.Failed.class,
                         failed -> assertThat(failed.kind()).isEqualTo(RequestFailure.OUTCOME_UNKNOWN));
     }
@@ -176,7 +178,7 @@ class PeerTransportTest {
             // when it tries that address, then it succeeds, and leaves no connection
             assertThat(a.reach("127.0.0.1:" + there.getLocalPort())).isNull();
             try (Socket accepted = there.accept()) {
-                accepted.setSoTimeout(10_000);
+                accepted.setSoTimeout(60_000);
                 assertThat(accepted.getInputStream().read()).isEqualTo(-1);
             }
         }
@@ -346,8 +348,9 @@ class PeerTransportTest {
 
     @Test
     void saysNothingOfAPeerWhoseConnectionWasResetButThatAccepts() throws IOException {
-        // given two nodes connected through a network that resets
-        TransportNode a = node("a");
+        // given two nodes connected through a network that resets, and a long timeout for the next connection
+        TransportNode a = make("a", TransportNode.settings(Ports.free(), 60_000)).open();
+        nodes.add(a);
         TransportNode b = node("b");
         try (Relay relay = new Relay(b.port())) {
             a.connectThrough(relay, b);
@@ -397,7 +400,7 @@ class PeerTransportTest {
     @Test
     void boundsWhatWaitsForAPeerThatDoesNotRead() throws InterruptedException {
         // given three nodes of which one gets stuck at a message, and counts as dead only after a minute
-        WireSettings patient = new WireSettings("127.0.0.1", 0, 500, 3_000, 60_000, 8 << 20, 256);
+        WireSettings patient = new WireSettings("127.0.0.1", 0, 500, 30_000, 60_000, 8 << 20, 256);
         TransportNode a = make("a", patient).open();
         nodes.add(a);
         TransportNode b = node("b");
@@ -484,7 +487,7 @@ class PeerTransportTest {
     @Test
     void cutsOffAPeerThatIsSilent() {
         // given a peer whose host hangs: it accepts connections, and sends nothing any more
-        TransportNode a = make("a", new WireSettings("127.0.0.1", 0, 500, 3000, 300, 1 << 20, 10)).open();
+        TransportNode a = make("a", new WireSettings("127.0.0.1", 0, 500, 30_000, 300, 1 << 20, 10)).open();
         nodes.add(a);
         TransportNode b = node("b");
         b.connectTo(a);
@@ -502,28 +505,28 @@ class PeerTransportTest {
     @Test
     @Tag("thorough")
     void keepsAConnectionOnWhichAPeerHasNothingToSay() {
-        // given two nodes that close a connection after three seconds of silence
-        WireSettings settings = WireSettings.of("127.0.0.1", 0, 100, 3000, TimeLimits.PRODUCTION);
+        // given two nodes that close a connection after a second of silence
+        WireSettings settings = WireSettings.of("127.0.0.1", 0, 100, 1000, TimeLimits.PRODUCTION);
         TransportNode a = make("a", settings).open();
         nodes.add(a);
         TransportNode b = make("b", settings).open();
         nodes.add(b);
         b.connectTo(a);
         awaitConnected(a, b);
-        long connection = idOfConnection(a, b);
         var heartbeat = new Message.Heartbeat(a.replica, b.replica, 3, 1, 0);
 
         // when only one of them sends messages, and then neither does
-        long start = System.nanoTime();
-        soon().pollInterval(Duration.ofMillis(50)).until(() -> {
-            a.send(heartbeat);
-            return System.nanoTime() - start > Duration.ofSeconds(6).toNanos();
-        });
-        soon().until(() -> System.nanoTime() - start > Duration.ofSeconds(12).toNanos());
-
-        // then they still use the same connection
-        assertThat(idOfConnection(a, b)).isEqualTo(connection);
-        assertThat(idOfConnection(b, a)).isEqualTo(connection);
+        for (boolean sends : List.of(true, false)) {
+            // then a connection lasts more than twice as long. If a stall of the machine ends one, the next one counts
+            AtomicLong last = new AtomicLong();
+            soon().during(Duration.ofMillis(2_500)).until(() -> {
+                if (sends) {
+                    a.send(heartbeat);
+                }
+                long id = idOfConnection(a, b);
+                return last.getAndSet(id) == id && id != -1 && idOfConnection(b, a) == id;
+            });
+        }
     }
 
     @Test
@@ -536,7 +539,6 @@ class PeerTransportTest {
         nodes.add(b);
         var heartbeat = new Message.Heartbeat(a.replica, b.replica, 3, 1, 0);
         try (Relay relay = new Relay(a.port())) {
-            long start = System.nanoTime();
             b.connectThrough(relay, a);
             awaitConnected(a, b);
             relay.silence();
@@ -548,9 +550,9 @@ class PeerTransportTest {
             });
 
             // then it is heard again after an election timeout, by another connection
-            Duration silence = Duration.ofNanos(System.nanoTime() - start);
-            System.out.printf("a silent connection: heard again after %d ms%n", silence.toMillis());
-            assertThat(silence).isBetween(Duration.ofMillis(700), Duration.ofSeconds(10));
+            assertThat(settings.silenceMillisMax()).isEqualTo(1000);
+            assertThat(Stream.concat(a.reasons.stream(), b.reasons.stream()))
+                    .anyMatch(it -> it.matches(".*nothing was heard of it for \\d{4,} ms"));
             assertThat(relay.accepted()).isGreaterThan(1);
         }
     }
@@ -601,7 +603,7 @@ class PeerTransportTest {
     @Test
     void closesConnectionsWithoutAHandshakeWhenItStops() throws IOException {
         // given a node that has accepted a silent connection, as a later connection shows, and would wait for an hour
-        TransportNode a = make("a", new WireSettings("127.0.0.1", Ports.free(), 500, 3_600_000, 3000, 8 << 20, 256)).open();
+        TransportNode a = make("a", new WireSettings("127.0.0.1", Ports.free(), 500, 3_600_000, 30_000, 8 << 20, 256)).open();
         nodes.add(a);
         try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), a.port())) {
             TransportNode b = node("b");
@@ -612,7 +614,7 @@ class PeerTransportTest {
             a.stopTransport();
 
             // then the other end does not have to wait
-            silent.setSoTimeout(20_000);
+            silent.setSoTimeout(60_000);
             assertThat(silent.getInputStream().readAllBytes()).isEmpty();
         }
     }

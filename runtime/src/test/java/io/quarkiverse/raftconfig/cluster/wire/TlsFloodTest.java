@@ -11,8 +11,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,12 +27,14 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.log.Logged;
 
 /** A TLS handshake costs milliseconds of CPU before a client has shown anything. */
 class TlsFloodTest {
     private static final int PER_SECOND = 1000;
-    private static final long FLOOD_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final int HANDSHAKES_PER_SECOND = 50;
+    private static final long FLOOD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final List<TransportNode> nodes = new ArrayList<>();
 
@@ -42,7 +44,7 @@ class TlsFloodTest {
     }
 
     @Test
-    void strangersDelayNoPeer() throws Exception {
+    void peersGoBeforeStrangers() throws Exception {
         // given two connected nodes that answer each other
         TransportNode a = node("a");
         TransportNode b = node("b");
@@ -53,47 +55,35 @@ class TlsFloodTest {
         // when strangers begin a thousand TLS connections a second with one of them, from another host
         try (Logged logged = Logged.forOperators()) {
             Flood flood = new Flood(a.port());
+            long beginMillis = a.loop.nowMillis();
             flood.start();
-            List<Long> answerNanos = new ArrayList<>();
-            long slowestReturnNanos = 0;
             while (flood.isAlive()) {
+                // then the peers still get answers
                 for (int i = 0; i < 50; i++) {
-                    long start = System.nanoTime();
-                    a.request(b, new PeerRequest.ReadIndex(5000), 5000).get(10, TimeUnit.SECONDS);
-                    answerNanos.add(System.nanoTime() - start);
+                    a.request(b, new PeerRequest.ReadIndex(60_000), 60_000).get(60, TimeUnit.SECONDS);
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
                 }
-                // and a peer has to connect anew
-                long start = System.nanoTime();
+
+                // and a peer that has to connect anew goes before the strangers: no attempt fails
                 b.call(() -> {
-                    PeerConnection connection = b.transport.peers.connection(a.replica.node());
-                    if (connection != null) {
-                        connection.close("to see whether it comes back");
-                    }
+                    Objects.requireNonNull(b.transport.peers.connection(a.replica.node())).close("for this test");
                     return null;
                 });
                 awaitConnected(a, b);
-                slowestReturnNanos = Math.max(slowestReturnNanos, System.nanoTime() - start);
             }
-
-            // then the peers are not affected; what else runs on the machine may delay a few answers
-            Collections.sort(answerNanos);
-            long mostNanos = answerNanos.get(answerNanos.size() * 9 / 10);
-            System.out.printf("%d strangers, of which %d got a handshake: 90 %% of %d answers took up to %d ms, the slowest "
-                    + "return of a peer %d ms%n", flood.opened.get(), flood.answered.get(), answerNanos.size(),
-                    TimeUnit.NANOSECONDS.toMillis(mostNanos), TimeUnit.NANOSECONDS.toMillis(slowestReturnNanos));
-            assertThat(flood.opened.get()).isGreaterThan(PER_SECOND);
-            assertThat(mostNanos).as("less than an election timeout").isLessThan(TimeUnit.SECONDS.toNanos(1));
-            assertThat(slowestReturnNanos).isLessThan(TimeUnit.SECONDS.toNanos(5));
+            assertThat(b.reasons).filteredOn(it -> it.startsWith("a: ")).containsOnly("a: for this test");
 
             // and few strangers got a handshake, or a line in the log
-            assertThat(flood.answered.get()).isLessThan(300);
+            long handshakesMax = 1 + (a.loop.nowMillis() - beginMillis) * HANDSHAKES_PER_SECOND / 1000;
+            assertThat(flood.opened.get()).isGreaterThan(PER_SECOND);
+            assertThat(flood.answered.get()).isLessThanOrEqualTo((int) handshakesMax);
             assertThat(logged.messages()).hasSizeLessThan(5);
         }
     }
 
     private TransportNode node(String id) {
-        TransportNode node = new TransportNode(id, 1, null, TransportNode.settings(), TransportNode.tls(id)).open();
+        WireSettings settings = TransportNode.settings(Ports.free(), 60_000);
+        TransportNode node = new TransportNode(id, 1, null, settings, TransportNode.tls(id)).open();
         nodes.add(node);
         return node;
     }

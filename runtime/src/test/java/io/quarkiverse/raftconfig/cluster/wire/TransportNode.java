@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ports.Degradation;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
@@ -70,9 +71,14 @@ class TransportNode implements PeerTransport.Listener, AutoCloseable {
         return settings(Ports.free());
     }
 
-    /** Loopback; patient with handshakes, and with hints, because a test machine may be slow. */
+    /** Loopback. No stall of the machine ends a handshake or a connection. */
     static WireSettings settings(int port) {
-        return new WireSettings("127.0.0.1", port, 500, 3000, 3000, 8 << 20, 256);
+        return settings(port, 500);
+    }
+
+    /** @param heartbeatIntervalMillis a fifth of it is the timeout of the connection after one has broken */
+    static WireSettings settings(int port, int heartbeatIntervalMillis) {
+        return WireSettings.of("127.0.0.1", port, heartbeatIntervalMillis, 3000, new TimeLimits(10));
     }
 
     /** TLS from a secret that all tests share. */
@@ -164,6 +170,13 @@ class TransportNode implements PeerTransport.Listener, AutoCloseable {
         return call(transport::notConnected);
     }
 
+    /** The result of {@code task} on the loop. It runs before each timer of the transport that is set later and is as long. */
+    <T> CompletableFuture<T> callAfter(long delayMillis, Supplier<T> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        loop.schedule(delayMillis, () -> result.complete(task.get()));
+        return result.orTimeout(60, TimeUnit.SECONDS);
+    }
+
     <T> T call(Supplier<T> task) {
         return onLoop(() -> CompletableFuture.completedFuture(task.get()));
     }
@@ -183,7 +196,7 @@ class TransportNode implements PeerTransport.Listener, AutoCloseable {
                 result.completeExceptionally(e);
             }
         });
-        return result.orTimeout(10, TimeUnit.SECONDS).join();
+        return result.orTimeout(60, TimeUnit.SECONDS).join();
     }
 
     void stopTransport() {

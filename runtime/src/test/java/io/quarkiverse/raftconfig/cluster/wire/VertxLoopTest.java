@@ -36,7 +36,7 @@ class VertxLoopTest {
         loop.execute(() -> done.complete(Thread.currentThread().getName()));
 
         // then they run in this order on the loop
-        assertThat(done.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo(VertxLoop.THREAD_NAME);
+        assertThat(done.orTimeout(60, TimeUnit.SECONDS).join()).isEqualTo(VertxLoop.THREAD_NAME);
         assertThat(order).hasSize(1000).isSorted();
     }
 
@@ -50,15 +50,15 @@ class VertxLoopTest {
         loop.execute(() -> loop.schedule(30, () -> fromInside.complete(loop.nowMillis())));
 
         // then both run, and not before; a clock of whole milliseconds may lose one
-        assertThat(fromOutside.orTimeout(10, TimeUnit.SECONDS).join() - start).isGreaterThanOrEqualTo(29);
-        assertThat(fromInside.orTimeout(10, TimeUnit.SECONDS).join() - start).isGreaterThanOrEqualTo(29);
+        assertThat(fromOutside.orTimeout(60, TimeUnit.SECONDS).join() - start).isGreaterThanOrEqualTo(29);
+        assertThat(fromInside.orTimeout(60, TimeUnit.SECONDS).join() - start).isGreaterThanOrEqualTo(29);
     }
 
     @Test
     void runsATaskAtOnceIfItsTimeHasPassed() {
         CompletableFuture<String> done = new CompletableFuture<>();
         loop.schedule(-5, () -> done.complete("done"));
-        assertThat(done.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo("done");
+        assertThat(done.orTimeout(60, TimeUnit.SECONDS).join()).isEqualTo("done");
     }
 
     @Test
@@ -76,7 +76,7 @@ class VertxLoopTest {
 
         // when the time of both has passed
         loop.schedule(60, () -> later.complete(null));
-        later.orTimeout(10, TimeUnit.SECONDS).join();
+        later.orTimeout(60, TimeUnit.SECONDS).join();
 
         // then neither has run
         assertThat(ran).isEmpty();
@@ -89,7 +89,7 @@ class VertxLoopTest {
             throw new IllegalStateException("on purpose");
         });
         loop.execute(() -> done.complete("still there"));
-        assertThat(done.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo("still there");
+        assertThat(done.orTimeout(60, TimeUnit.SECONDS).join()).isEqualTo("still there");
     }
 
     @Test
@@ -114,6 +114,6 @@ class VertxLoopTest {
                 closed.completeExceptionally(e);
             }
         });
-        assertThatThrownBy(() -> closed.orTimeout(10, TimeUnit.SECONDS).join()).hasMessageContaining("on the loop");
+        assertThatThrownBy(() -> closed.orTimeout(60, TimeUnit.SECONDS).join()).hasMessageContaining("on the loop");
     }
 }

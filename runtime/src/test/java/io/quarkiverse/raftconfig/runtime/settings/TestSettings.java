@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.EnvConfigSource;
@@ -26,6 +27,20 @@ public final class TestSettings {
      */
     public static Settings read(LaunchMode launchMode, Map<String, String> settings) {
         return read(launchMode, settings, Map.of());
+    }
+
+    /** For a node that runs on the real clock: no stall of the machine exceeds a limit, unless the test sets a short one. */
+    public static Settings patient(LaunchMode launchMode, Map<String, String> settings) {
+        return patient(launchMode, settings, new TimeLimits(10));
+    }
+
+    public static Settings patient(LaunchMode launchMode, Map<String, String> settings, TimeLimits limits) {
+        Map<String, String> all = new TreeMap<>(
+                Map.of("election-timeout", "10s", "startup.timeout", "60s", "shutdown.timeout", "60s"));
+        all.putAll(settings);
+        Settings read = read(launchMode, all);
+        return new Settings(launchMode, read.nodeId(), read.members(), read.pods(), read.tls(), read.dataDir(),
+                read.readiness(), read.mapping(), read.initial(), read.given(), limits);
     }
 
     /** @param environment variables, by name */

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.generation.Generation;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
@@ -53,10 +54,8 @@ class ListsAndMapsTest {
     private static final int CHANGES = 20_000;
 
     private final ConfigState state = new ConfigState();
-    private final RaftConfigSource source = new RaftConfigSource(States.seenIn(state), name -> false, name -> false,
-            new Forms(name -> name.endsWith("map"), "mapped.map"::equals, name -> false),
-            270, true,
-            Runnable::run);
+    /** A stall of the machine does not outlast the time for which it keeps removed elements. */
+    private RaftConfigSource source = source(new TimeLimits(30));
     private long index;
 
     @Test
@@ -94,22 +93,32 @@ class ListsAndMapsTest {
     }
 
     @Test
-    void aRemovedElementIsForgottenAMomentLater() {
-        // given elements and a single value that were removed
+    void aRemovedElementIsKeptForReadersThatBeganBefore() {
+        // given an element and a single value that were removed
         put("tags[0]", "a");
-        put("map.x", "1");
         put("other", "x");
         SmallRyeConfig config = config(Map.of());
         put("tags[0]", null);
-        put("map.x", null);
         put("other", null);
         assertThat(config.getOptionalValue("other", String.class)).isEmpty();
 
         // when the configuration has heard, then a reader that began before still gets the elements
         source.refreshNames(States.seen(state), config);
         assertThat(config.getOptionalValue("tags[0]", String.class)).contains("a");
+    }
 
-        // and later nobody does
+    @Test
+    void aRemovedElementIsForgottenAMomentLater() {
+        // given elements that were removed
+        source = source(TimeLimits.PRODUCTION);
+        put("tags[0]", "a");
+        put("map.x", "1");
+        SmallRyeConfig config = config(Map.of());
+        put("tags[0]", null);
+        put("map.x", null);
+
+        // when the configuration has heard, then soon nobody gets them
+        source.refreshNames(States.seen(state), config);
         await().atMost(60, TimeUnit.SECONDS).untilAsserted(() -> {
             assertThat(config.getOptionalValue("tags[0]", String.class)).isEmpty();
             assertThat(config.getOptionalValue("map.x", String.class)).isEmpty();
@@ -430,6 +439,12 @@ class ListsAndMapsTest {
 
     private SmallRyeConfig config(Map<String, String> file) {
         return config(new PropertiesConfigSource(file, "file", 250));
+    }
+
+    private RaftConfigSource source(TimeLimits limits) {
+        return new RaftConfigSource(States.seenIn(state), name -> false, name -> false,
+                new Forms(name -> name.endsWith("map"), "mapped.map"::equals, name -> false), null, 270, true, Runnable::run,
+                limits);
     }
 
     private SmallRyeConfig config(ConfigSource file) {

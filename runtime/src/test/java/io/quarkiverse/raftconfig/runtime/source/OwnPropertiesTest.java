@@ -188,7 +188,7 @@ class OwnPropertiesTest {
         List<String> setting = List.of("%orders.bank.url", "%orders.bank.uri");
         OwnProperties own = new OwnProperties("orders", active, FORMS, name -> setting.contains(name) ? setting : List.of());
         RaftConfigSource source = new RaftConfigSource(States.seenIn(state), name -> false, name -> false, FORMS,
-                hasName ? own : null, 270, true, Runnable::run, TimeLimits.PRODUCTION);
+                hasName ? own : null, 270, true, Runnable::run, new TimeLimits(30));
         NamesInterceptor interceptor = new NamesInterceptor();
         interceptor.protects(source);
         SmallRyeConfig config = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfiles(new ArrayList<>(active))

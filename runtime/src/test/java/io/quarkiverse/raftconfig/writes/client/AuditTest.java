@@ -71,7 +71,7 @@ class AuditTest {
         store.delete("a");
         store.delete("a");
         TestWrites.write(client, new Transaction("alice", null, null, List.of(new Change("b", "canary", Expectation.none()))),
-                Duration.ofSeconds(1)).await().indefinitely();
+                Duration.ofMinutes(1)).await().indefinitely();
         store.rollback(0, "b", WriteOptions.DEFAULTS);
 
         assertThat(lines).containsExactly("RAFTCFG05311: orders: put a. Revision 1.",

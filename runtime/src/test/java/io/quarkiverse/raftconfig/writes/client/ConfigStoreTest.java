@@ -29,6 +29,7 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -182,6 +183,7 @@ class ConfigStoreTest {
 
     @Test
     void aWriteThatIsNotAnsweredIsUnknown() {
+        replica.limits = TimeLimits.PRODUCTION;
         replica.hold();
         var soon = WriteOptions.DEFAULTS.withTimeout(Duration.ofMillis(1));
         assertThatThrownBy(() -> store.put("a", "1", soon)).isInstanceOf(OutcomeUnknown.class);
@@ -191,8 +193,8 @@ class ConfigStoreTest {
     @Test
     void aWriteWithoutTimeLeftIsNotProposed() {
         Transaction transaction = new Transaction("test", null, null, List.of(new Change("a", "1", Expectation.none())));
-        Deadline deadline = client.calls().deadline(Duration.ofSeconds(5));
-        nowMillis.set(5_000);
+        Deadline deadline = client.calls().deadline(Duration.ofSeconds(3));
+        nowMillis.set(3_000);
         CompletableFuture<Outcome> written = client.calls().proposingOnce(transaction, deadline, unchecked -> {
         });
         assertThat(written).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(NoLeader.class);

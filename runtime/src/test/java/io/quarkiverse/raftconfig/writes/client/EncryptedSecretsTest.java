@@ -67,7 +67,7 @@ class EncryptedSecretsTest {
         }
 
         StoredSecrets.Done encryptStored() {
-            return client.encryptStoredSecrets("admin", Duration.ofSeconds(5)).await().indefinitely();
+            return client.encryptStoredSecrets("admin", Duration.ofMinutes(1)).await().indefinitely();
         }
     }
 
@@ -101,7 +101,7 @@ class EncryptedSecretsTest {
             assertThat(node.store.snapshot().get(NAME)).contains(written);
             assertThat(values(node.store.history(NAME).get(0).changes().get(0))).containsExactly("one", "two");
             assertThat(values(node.store.diff(1, 2, "db.").get(0))).containsExactly("one", "two");
-            assertThat(watch.next(Duration.ofSeconds(5))).get().isInstanceOfSatisfying(WatchEvent.Change.class,
+            assertThat(watch.next(Duration.ofMinutes(1))).get().isInstanceOfSatisfying(WatchEvent.Change.class,
                     it -> assertThat(values(it.revision().changes().get(0))).containsExactly("one", "two"));
         }
     }
@@ -354,7 +354,7 @@ class EncryptedSecretsTest {
         // when it is restored without the key, then that is rejected, also as a dry run
         for (boolean dryRun : List.of(true, false)) {
             assertThatThrownBy(
-                    () -> new TestWrites.Restoring(client(fresh, NEW)).restore(backup, dryRun, Duration.ofSeconds(5)).await()
+                    () -> new TestWrites.Restoring(client(fresh, NEW)).restore(backup, dryRun, Duration.ofMinutes(1)).await()
                             .indefinitely())
                     .isInstanceOf(Refused.class).hasMessageContaining("key")
                     .hasMessageContaining(EncryptedValue.hex(keyId(stored(NAME))));
@@ -362,7 +362,7 @@ class EncryptedSecretsTest {
 
         // and with the key it is there
         ConfigClient client = client(fresh, OLD);
-        new TestWrites.Restoring(client).restore(backup, false, Duration.ofSeconds(5)).await().indefinitely();
+        new TestWrites.Restoring(client).restore(backup, false, Duration.ofMinutes(1)).await().indefinitely();
         assertThat(client.clearState().get(NAME)).get().extracting(Property::value).isEqualTo("one");
     }
 

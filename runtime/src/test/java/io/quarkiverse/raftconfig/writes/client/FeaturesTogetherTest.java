@@ -56,7 +56,7 @@ class FeaturesTogetherTest {
     private static final String KEY = "0123456789abcdefghijklmnopqrstuv";
     private static final String OTHER_KEY = "vutsrqponmlkjihgfedcba9876543210";
     private static final String PASSWORD = "db.password";
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final InMemoryNode node = new InMemoryNode();
@@ -108,6 +108,7 @@ class FeaturesTogetherTest {
         Backup backup = leader.client.backup(ReadOptions.LOCAL).await().indefinitely();
 
         // then it ends on time, here and in a cluster that is restored from a backup
+        node.leaderMillis = node.wallClockMillis();
         Leader restored = new Leader(new InMemoryNode(), KEY);
         new TestWrites.Restoring(restored.client).restore(backup, false, TIMEOUT).await().indefinitely();
         for (Leader node : List.of(leader, restored)) {

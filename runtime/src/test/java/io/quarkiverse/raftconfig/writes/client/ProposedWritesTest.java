@@ -33,7 +33,7 @@ import io.quarkiverse.raftconfig.writes.WriteLimits;
 
 /** Writes that wait for a second person, on one node. */
 class ProposedWritesTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final WriteLimits LIMITS = new WriteLimits(200, 100, new StoreLimits(100, 100_000), 20, 2_000, 3_000,
             600_000);
 

@@ -32,7 +32,7 @@ import io.quarkiverse.raftconfig.writes.WriteValidator;
 
 /** What a restore answers, and what of it never reaches the log. */
 class RestoresTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final InMemoryNode replica = new InMemoryNode();
     private final AnyThread thread = new AnyThread();

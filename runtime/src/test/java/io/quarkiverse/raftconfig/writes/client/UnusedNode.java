@@ -27,10 +27,12 @@ import io.quarkiverse.raftconfig.raft.Position;
 /** What the client does not ask a node for. */
 abstract class UnusedNode implements Node, Cluster {
 
-    /** The calls wait on real threads, so a stall of the machine must not end them. */
+    /** Calls wait on the real clock, and a stall of the machine must not end them. */
+    TimeLimits limits = new TimeLimits(10);
+
     @Override
     public TimeLimits limits() {
-        return new TimeLimits(10);
+        return limits;
     }
 
     @Override

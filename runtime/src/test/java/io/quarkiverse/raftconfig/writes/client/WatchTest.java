@@ -355,7 +355,7 @@ class WatchTest {
         for (int i = 0; i < namesAndValues.length; i += 2) {
             changes.add(new Change(namesAndValues[i], namesAndValues[i + 1], Expectation.none()));
         }
-        TestWrites.write(client, new Transaction("", null, null, changes), Duration.ofSeconds(1)).await().indefinitely();
+        TestWrites.write(client, new Transaction("", null, null, changes), Duration.ofMinutes(1)).await().indefinitely();
     }
 
     private void deliver() {
