@@ -94,7 +94,8 @@ final class ExpressionDeclarations {
             if (!attribute.name().equals(MESSAGE) && !(braces && isIgnored(attribute, annotation))) {
                 String byDefault = braces ? defaultSchedule(attribute) : null;
                 texts(attribute).flatMap(text -> names(braces && isInBraces(text) ? "$" + text.strip() : text).stream())
-                        .map(name -> new Declaration(name, TEXT, optional, getsNewValues, type.name().toString(), member, false, null,
+                        .map(name -> new Declaration(name, TEXT, optional, getsNewValues, type.name().toString(), member, false,
+                                null,
                                 List.of(), byDefault))
                         .map(it -> byDefault == null ? it : it.with(Trait.SCHEDULE_WITH_DEFAULT))
                         .forEach(it -> declarations.add(getsNewValues && !live ? it.with(Trait.MADE_LIVE) : it));

@@ -99,7 +99,8 @@ public final class SchemaProcessor {
                         && it.value("name").asString().equals(prefix));
         boolean live = isAskedFor || !livePoints.isEmpty();
         boolean isAlsoKept = live && (livePoints.size() < injecting.size()
-                || livePoints.stream().anyMatch(it -> points.isUnwatched(it) || (points.isAskedFor(it) && points.isAlsoKept(it)))
+                || livePoints.stream()
+                        .anyMatch(it -> points.isUnwatched(it) || (points.isAskedFor(it) && points.isAlsoKept(it)))
                 || new ConfigCalls(index).looksUp(type));
         return MappedDeclarations.ofMapping(type, prefix, live, constraints).stream()
                 .map(it -> isAlsoKept ? it.with(Trait.ALSO_KEPT) : it)

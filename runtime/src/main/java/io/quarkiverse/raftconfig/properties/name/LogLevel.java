@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 
-/** The settings of Quarkus that can be replicated though the platform reads them: {@code runtime.source.LogLevels} applies them. */
+/**
+ * The settings of Quarkus that can be replicated though the platform reads them: {@code runtime.source.LogLevels} applies them.
+ */
 public final class LogLevel {
     private static final Pattern NAME = Pattern
             .compile("quarkus\\.log\\.(?:category\\.(?:\"([^\"]+)\"|([^\".]+))\\.)?level");
