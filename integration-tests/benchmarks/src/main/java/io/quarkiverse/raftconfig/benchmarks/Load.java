@@ -55,6 +55,7 @@ public final class Load {
             case "tls" -> load.tls(seconds(args, 8));
             case "restarts" -> load.restarts(number(args, 20));
             case "fail-over" -> load.failOver(number(args, 30));
+            case "faults" -> load.faults(number(args, 10));
             case "idle" -> load.idle(seconds(args, 30));
             case "start-up" -> new StartUp(DIRECTORY, JVM, Map.of(), load.out).compare(apps(args));
             case "follower-start" -> load.followerStart(apps(args));
@@ -73,6 +74,7 @@ public final class Load {
                                        Load tls [seconds]              the same, over TLS and without it
                                        Load restarts [runs]            until a follower is ready, over TLS and without it
                                        Load fail-over [kills]          from kill -9 of the leader to the next acknowledged write
+                                       Load faults [rounds]            writes while a process hangs, until a leader steps down, and a stop
                                        Load idle [seconds]             CPU of each of three replicas when nothing happens
                                        Load start-up <app> <app> ...   what jars or executables need to start, compared with the first
                                        Load follower-start <app> ...   the same, as followers with a token
@@ -250,6 +252,14 @@ public final class Load {
         }
         out.println();
         out.println("kill -9 of the leader to the next acknowledged write: " + new Percentiles(firstAcks));
+    }
+
+    private void faults(int rounds) {
+        try (Cluster cluster = cluster("faults");
+                Replica follower = new Replica("orders", Ports.free(), DIRECTORY.resolve("faults/orders").toAbsolutePath(),
+                        EXECUTABLE.orElse(APP).toAbsolutePath(), JVM, Map.of())) {
+            new Faults(cluster, follower, out).measure(rounds);
+        }
     }
 
     private void idle(Duration duration) {
