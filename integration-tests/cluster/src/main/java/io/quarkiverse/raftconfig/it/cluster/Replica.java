@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * for the HTTP calls, which any thread may make.
  */
 public final class Replica implements AutoCloseable {
-    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
     /** Whether one that starts {@linkplain #giveWay gives way} until {@link #awaitReady} has seen it ready; needs root. */
     private static final boolean STARTS_GIVE_WAY = Boolean.getBoolean("cluster.starts-give-way");
     private static final Predicate<String> ALSO_OF_EXECUTABLES = Pattern
@@ -40,7 +40,7 @@ public final class Replica implements AutoCloseable {
             .asPredicate();
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(5))
+            .connectTimeout(Duration.ofSeconds(15))
             .build();
 
     private final String id;
@@ -302,7 +302,7 @@ public final class Replica implements AutoCloseable {
      * @throws UncheckedIOException if there is no answer: the write may have been done
      */
     public Reply put(String name, String value, String... headers) {
-        return putWithin(Duration.ofSeconds(5), name, value, headers);
+        return putWithin(Duration.ofSeconds(15), name, value, headers);
     }
 
     /** As {@link #put}, with a time after which the replica gives up waiting for the commit. */

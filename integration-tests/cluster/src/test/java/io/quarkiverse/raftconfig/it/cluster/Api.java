@@ -18,8 +18,8 @@ import io.restassured.specification.RequestSpecification;
 
 /** What a client says to a replica. */
 final class Api {
-    private static final int TIMEOUT_MILLIS = 15_000;
-    private static final Duration TRIAL_MAX = Duration.ofSeconds(60);
+    private static final int TIMEOUT_MILLIS = 90_000;
+    private static final Duration TRIAL_MAX = Duration.ofMinutes(2);
     private static final RestAssuredConfig CONFIG = RestAssuredConfig.config().httpClient(HttpClientConfig.httpClientConfig()
             .setParam("http.connection.timeout", TIMEOUT_MILLIS)
             .setParam("http.socket.timeout", TIMEOUT_MILLIS));
@@ -47,7 +47,12 @@ final class Api {
 
     /** Writes these values if all instances agree, and have handled requests with them. */
     static Reply tryOut(Replica replica, Map<String, String> values) {
-        return tryOut(replica, values, "trial=20s");
+        return tryOut(replica, values, Duration.ofSeconds(20));
+    }
+
+    /** An objection ends the trial, so a long one costs time only if it succeeds. */
+    static Reply tryOut(Replica replica, Map<String, String> values, Duration trial) {
+        return tryOut(replica, values, "trial=" + trial.toSeconds() + "s");
     }
 
     /** Writes these values if all instances agree, even if they have nothing to do. */

@@ -41,7 +41,8 @@ class ApiIT {
 
     @BeforeAll
     static void configure(Cluster cluster) {
-        ThreeReplicas.tolerateStalls(cluster);
+        // A leader must outlast a paused majority, a request that times out, and a stall.
+        cluster.replicas().forEach(it -> it.set("quarkus.raft-config.election-timeout", "8s"));
     }
 
     @Test
@@ -196,10 +197,12 @@ class ApiIT {
 
         // one of them: a write is done, and the answer names the replicas that have it
         third.pause();
-        Response written = is(200,
-                leader.send(Map.of("value", "1")).queryParam("await", "applied").queryParam("timeout", "3s")
-                        .put("/properties/it.b"));
-        assertThat(written.jsonPath().getList("notYetOn", String.class)).containsExactly(third.id());
+        // After a stall, the timeout may expire before the others have answered.
+        await().atMost(SOON).pollDelay(Duration.ZERO).untilAsserted(() -> {
+            Response written = is(200, leader.send(Map.of("value", "1")).queryParam("await", "applied")
+                    .queryParam("timeout", "1s").put("/properties/it.b"));
+            assertThat(written.jsonPath().getList("notYetOn", String.class)).containsExactly(third.id());
+        });
 
         // both: the leader may still complete accepted writes; then it notices that it has no followers
         follower.pause();

@@ -121,7 +121,7 @@ final class Certificates {
             Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectInput(input.toFile())
                     .redirectErrorStream(true).start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(10, TimeUnit.SECONDS) || (process.exitValue() != 0 && !command.contains("s_client"))) {
+            if (!process.waitFor(60, TimeUnit.SECONDS) || (process.exitValue() != 0 && !command.contains("s_client"))) {
                 throw new IllegalStateException(String.join(" ", command) + " failed: " + output);
             }
             return output;

@@ -66,8 +66,9 @@ class DemoIT {
         Path transcript = directory.resolve("transcript.txt");
         var builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(transcript.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        LongLimits.passTo(builder);
         Process process = Orphans.watch(builder.start());
-        if (!process.waitFor(3, TimeUnit.MINUTES)) {
+        if (!process.waitFor(5, TimeUnit.MINUTES)) {
             // Its shutdown hook ends the replicas.
             process.destroy();
             assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();

@@ -42,7 +42,7 @@ class DeploymentIT {
 
     @Test
     void aDeploymentIsScaledAndEachPodReadsTheSharedValueAndItsOwn() throws Exception {
-        try (ShopPods pods = new ShopPods(directory, 3)) {
+        try (ShopPods pods = new ShopPods(directory, 3, Cluster.SMALL_JVM)) {
             // given the shop with a port for followers, a banner for each application, and a discount for both
             pods.with("QUARKUS_RAFT_CONFIG_FOLLOWERS_PORT", port);
             List<Replica> shop = pods.scale(0, 3);

@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.empty;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,8 +32,8 @@ class FailedStartIT {
     private static final String STARTUP_VALUES = "QUARKUS_RAFT_CONFIG_STARTUP_VALUES";
     private static final int ROUNDS = Integer.getInteger("cluster.repeat", 1);
 
-    private final Cluster cluster = Cluster.of(app(), directory(FailedStartIT.class), Cluster.SMALL_JVM, 3);
-    private final Followers followers = new Followers(cluster, directory(FailedStartIT.class), Cluster.SMALL_JVM);
+    private final Cluster cluster = Cluster.of(app(), directory(FailedStartIT.class), LongLimits.JVM, 3);
+    private final Followers followers = new Followers(cluster, directory(FailedStartIT.class), LongLimits.JVM);
     private final Replica healthy = cluster.replicas().get(0);
 
     @BeforeEach
@@ -97,6 +98,8 @@ class FailedStartIT {
         // then all start without it
         majority.forEach(Replica::stop);
         majority.forEach(it -> it.unset(STARTUP_VALUES));
+        // With the default, the election ends while the third replica waits for the current values.
+        cluster.replicas().forEach(it -> it.set("quarkus.raft-config.election-timeout", "1s"));
         start(cluster.replicas());
     }
 
@@ -143,9 +146,16 @@ class FailedStartIT {
                 .put(Api.property(EXPRESS)).then().statusCode(200).body("notYetOn", empty());
     }
 
+    /** A start waits only some seconds for the current values. A stall can use them up. */
     private static void start(List<Replica> replicas) {
-        replicas.forEach(Replica::start);
-        replicas.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
+        Stalls.repeatAfterStall(() -> {
+            replicas.stream().filter(it -> !it.isAlive()).forEach(Replica::start);
+            for (Replica replica : replicas) {
+                Awaitility.await().atMost(Cluster.START_TIMEOUT).ignoreException(UncheckedIOException.class)
+                        .until(() -> !replica.isAlive() || replica.get("/q/health/ready").isSuccess());
+            }
+            assertThat(replicas).as("those that have started").allMatch(Replica::isAlive);
+        });
     }
 
     /** Restarts all, and waits until their processes have ended. */

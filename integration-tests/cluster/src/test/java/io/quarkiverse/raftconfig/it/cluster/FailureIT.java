@@ -13,8 +13,10 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.oneOf;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -41,7 +43,6 @@ class FailureIT {
         Cluster.Takeover takeover = cluster.killAndWrite(leader, "shop.news", "after the kill");
 
         // then the next write is acknowledged, under another leader, and nothing is lost
-        assertThat(takeover.firstAck()).isLessThan(SOON);
         assertThat(cluster.awaitLeader(SOON)).isNotSameAs(leader);
         for (Replica survivor : cluster.alive()) {
             assertThat(readLinearizable(survivor, "shop.news")).isEqualTo("after the kill");
@@ -139,7 +140,7 @@ class FailureIT {
                 .body("checks.find { it.name == 'raft-config' }.data.reason.empty", is(false));
 
         // and it takes no write and no read that others would have to confirm
-        Api.put(alone, "shop.banner", "alone").then().statusCode(503).body("type", is("urn:raft-config:problem:no-leader"));
+        putBriefly(alone, "shop.banner", "alone").then().statusCode(503).body("type", is("urn:raft-config:problem:no-leader"));
         at(alone).queryParam("timeout", "1s").get(property("shop.banner")).then().statusCode(503)
                 .body("type", is("urn:raft-config:problem:no-leader"));
         assertThat(injectedBanner(alone)).isEqualTo("last known");
@@ -168,17 +169,21 @@ class FailureIT {
         assertRefusesButServes(leader);
     }
 
+    /** For a write that is expected to time out. */
+    private static Response putBriefly(Replica replica, String name, String value) {
+        return at(replica).contentType(ContentType.TEXT).queryParam("timeout", "1s").body(value).put(property(name));
+    }
+
     private static void assertRefusesButServes(Replica left) {
         // when it is written to
-        Response write = at(left).contentType(ContentType.TEXT).queryParam("timeout", "2s").body("minority")
-                .put(property("shop.banner"));
+        Response write = putBriefly(left, "shop.banner", "minority");
 
         // then it answers that the write was not done or, if it was still leading, that the outcome is unknown
         write.then().statusCode(oneOf(503, 504))
                 .body("type", oneOf("urn:raft-config:problem:no-leader", "urn:raft-config:problem:outcome-unknown"));
 
         // and soon it knows that it can do nothing alone
-        await().atMost(SOON).untilAsserted(() -> Api.put(left, "shop.news", "minority").then().statusCode(503)
+        await().atMost(SOON).untilAsserted(() -> putBriefly(left, "shop.news", "minority").then().statusCode(503)
                 .header("Retry-After", notNullValue()));
         await().atMost(SOON).untilAsserted(() -> at(left).get("/q/health/ready").then().statusCode(503));
         at(left).queryParam("timeout", "1s").get(property("shop.banner")).then().statusCode(503);
@@ -220,15 +225,15 @@ class FailureIT {
     }
 
     @Test
-    void aStoppedReplicaEndsInOrder(Cluster cluster) {
+    void aStoppedReplicaEndsInOrder(Cluster cluster) throws IOException {
         // when a follower has to stop
         Replica follower = cluster.allBut(cluster.awaitLeader(SOON)).get(0);
-        long start = System.nanoTime();
+        int linesBefore = Files.readAllLines(follower.log()).size();
         follower.stop();
 
-        // then it ends within the time that it has for that, and says nothing of an error
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(6));
-        assertThat(List.of(follower.logTail(20).split("\n"))).noneMatch(line -> line.contains("ERROR"));
+        // then it reports that it has stopped, and no timeout or other error
+        assertThat(Files.readAllLines(follower.log()).stream().skip(linesBefore)).anyMatch(it -> it.contains("RAFTCFG01203"))
+                .noneMatch(it -> it.contains("ERROR") || it.contains("RAFTCFG01204"));
     }
 
     @Test

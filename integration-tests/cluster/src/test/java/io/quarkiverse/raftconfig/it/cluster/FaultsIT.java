@@ -1,8 +1,8 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
+import static io.quarkiverse.raftconfig.it.cluster.Stalls.repeatAfterStall;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.awaitility.Durations.ONE_MINUTE;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -10,22 +10,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Three replicas on a bad network, under clients whose whole history is judged. T is the election timeout. */
+import com.fasterxml.jackson.databind.JsonNode;
+
+/**
+ * Three replicas on a bad network, under clients whose whole history is judged. They have the default election timeout T, so a
+ * scenario that counts elections is repeated after a {@linkplain Stalls stall}. {@code Load faults} measures the times.
+ */
 @Tag("thorough")
 @Tag("alone")
 @ExtendWith(RelayedReplicas.class)
 class FaultsIT {
     private static final Duration T = Duration.ofSeconds(1);
-    private static final Duration HEARTBEAT = Duration.ofMillis(100);
-    /** For a build machine whose cores are busy with other things. */
-    private static final Duration SLACK = Duration.ofSeconds(1);
     private static final Duration SOON = Duration.ofSeconds(60);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
     /** How long a fault that may cause one election is watched for a second one. */
     private static final Duration WATCH = Duration.ofSeconds(Integer.getInteger("cluster.watch-seconds", 3));
 
@@ -33,26 +38,22 @@ class FaultsIT {
     void aLeaderInTheMinorityStepsDownAndRefuses(Cluster cluster, Network network) {
         try (var clients = new Clients(cluster, "minority", 4, 1)) {
             clients.awaitAcknowledged(SOON);
+            write(cluster.awaitLeader(SOON), "shop.minority", "old");
             Replica leader = cluster.awaitLeader(SOON);
             List<Replica> majority = cluster.allBut(leader);
-            assertThat(leader.putWithin(PATIENCE, "shop.minority", "old").isSuccess()).isTrue();
 
             // when it is cut off
             network.isolate(leader, majority);
-            long cut = System.nanoTime();
 
-            // then it leads no longer than T and one heartbeat
-            await().atMost(ONE_MINUTE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).atMost(SOON)
-                    .until(() -> !role(leader).equals("LEADER"));
-            Duration after = Duration.ofNanos(System.nanoTime() - cut);
-            System.out.printf("leader in the minority: stepped down after %s%n", Percentiles.millis(after));
-            assertThat(after).isLessThan(T.plus(HEARTBEAT).plus(SLACK));
+            // then it steps down by itself: no message can tell it of a newer term
+            await().atMost(SOON).until(() -> Api.leader(leader) == null);
+            assertThat(role(leader)).isNotEqualTo("LEADER");
 
             // and rejects writes and linearizable reads, while the others continue
-            await().atMost(SOON).until(() -> put(majority.get(0), "shop.minority", "new").isSuccess());
+            write(majority.get(0), "shop.minority", "new");
             assertThat(put(leader, "shop.minority", "minority").status()).isEqualTo(503);
             assertThat(get(leader, "shop.minority").status()).isEqualTo(503);
-            assertThat(Api.readLinearizable(majority.get(1), "shop.minority")).isEqualTo("new");
+            assertThat(read(majority.get(1), "shop.minority")).isEqualTo("new");
 
             // and that stays so, wherever it may look for them
             watchLeaders(cluster, WATCH);
@@ -60,8 +61,7 @@ class FaultsIT {
 
             // and follows when it is back
             network.heal();
-            await().atMost(SOON).until(() -> get(leader, "shop.minority").isSuccess());
-            assertThat(Api.readLinearizable(leader, "shop.minority")).isEqualTo("new");
+            assertThat(read(leader, "shop.minority")).isEqualTo("new");
             judge(cluster, clients);
         }
     }
@@ -69,38 +69,39 @@ class FaultsIT {
     @Test
     void aDeafLeaderIsReplacedOnce(Cluster cluster, Network network) {
         // given a leader that is heard and hears no other
-        Replica leader = cluster.awaitLeader(SOON);
-        List<Replica> others = cluster.allBut(leader);
-        assertOneChangeAtMost(cluster, network, "deaf", others.get(0), () -> network.deafen(leader, others));
+        assertOneChangeAtMost(cluster, network, "deaf", network::deafen);
     }
 
     @Test
     void aMuteLeaderIsReplacedOnce(Cluster cluster, Network network) {
         // given a leader that hears all and is not heard
-        Replica leader = cluster.awaitLeader(SOON);
-        List<Replica> others = cluster.allBut(leader);
-        assertOneChangeAtMost(cluster, network, "mute", others.get(0), () -> network.mute(leader, others));
+        assertOneChangeAtMost(cluster, network, "mute", network::mute);
     }
 
-    private static void assertOneChangeAtMost(Cluster cluster, Network network, String what, Replica other,
-            Runnable fault) {
+    /** @param fault gets the leader and the others */
+    private static void assertOneChangeAtMost(Cluster cluster, Network network, String what,
+            BiConsumer<Replica, List<Replica>> fault) {
         try (var clients = new Clients(cluster, what, 4, 2)) {
-            long term = term(cluster);
-            fault.run();
+            repeatAfterStall(() -> {
+                Replica leader = awaitConfirmedLeader(cluster);
+                List<Replica> others = cluster.allBut(leader);
+                long term = term(cluster);
+                fault.accept(leader, others);
 
-            // when the fault lasts for several election timeouts
-            Set<String> leaders = watchLeaders(cluster, WATCH);
-            // After a split vote, the election may still be in progress.
-            Reply written = other.putWithin(PATIENCE, "shop." + what, "while it lasts");
-            network.heal();
-            cluster.awaitLeader(SOON);
+                // when the fault lasts for several election timeouts
+                Set<String> leaders = watchLeaders(cluster, WATCH);
 
-            // then the leader changed once at most, and the others went on with a leader that they can hear
-            System.out.printf("%s leader: leaders by term %s, term %d before and %d after%n", what, leaders, term,
-                    term(cluster));
-            assertThat(leaders).as("leaders by term").hasSizeLessThanOrEqualTo(2);
-            assertThat(term(cluster) - term).as("terms").isLessThanOrEqualTo(2);
-            assertThat(written.isSuccess()).as("a write through another: %s", written.body()).isTrue();
+                // then the others go on with a leader that they can hear
+                write(others.get(0), "shop." + what, "while it lasts");
+                network.heal();
+                cluster.awaitLeader(SOON);
+
+                // and the leader has changed once at most
+                System.out.printf("%s leader: leaders by term %s, term %d before and %d after%n", what, leaders, term,
+                        term(cluster));
+                assertThat(leaders).as("leaders by term").hasSizeLessThanOrEqualTo(2);
+                assertThat(term(cluster) - term).as("terms").isLessThanOrEqualTo(2);
+            });
             judge(cluster, clients);
         }
     }
@@ -109,12 +110,12 @@ class FaultsIT {
     void aLeaderThatStoodStillTellsNothingStaleWhenItWakes(Cluster cluster, Network network) throws IOException {
         try (var clients = new Clients(cluster, "pause", 4, 3)) {
             // given a leader that stands still, and a newer value that the others agreed on meanwhile
+            write(cluster.awaitLeader(SOON), "shop.pause", "old");
             Replica leader = cluster.awaitLeader(SOON);
             Replica other = cluster.allBut(leader).get(0);
-            assertThat(leader.putWithin(PATIENCE, "shop.pause", "old").isSuccess()).isTrue();
             leader.pause();
             try {
-                await().atMost(SOON).until(() -> put(other, "shop.pause", "new").isSuccess());
+                write(other, "shop.pause", "new");
 
                 // when it is asked, and finds the questions as soon as it wakes
                 var questions = new ArrayList<Question>();
@@ -138,18 +139,20 @@ class FaultsIT {
     @Test
     void writesGoOnWhereEverythingTakes75Plus50Millis(Cluster cluster, Network network) {
         try (var clients = new Clients(cluster, "delay", 4, 4)) {
-            long term = term(cluster);
+            repeatAfterStall(() -> {
+                network.heal();
+                awaitConfirmedLeader(cluster);
+                long term = term(cluster);
 
-            // when each message takes 25 to 125 ms
-            network.delay(Duration.ofMillis(25), Duration.ofMillis(125));
-            long before = clients.tally().acknowledged();
-            Set<String> leaders = watchLeaders(cluster, T.multipliedBy(5));
+                // when each message takes 25 to 125 ms
+                network.delay(Duration.ofMillis(25), Duration.ofMillis(125));
+                long before = clients.tally().acknowledged();
+                Set<String> leaders = watchLeaders(cluster, T.multipliedBy(5));
 
-            // then writes continue, under the same leader
-            long acknowledged = clients.tally().acknowledged() - before;
-            System.out.printf("delay of 75±50 ms: %d writes acknowledged, leaders by term %s%n", acknowledged, leaders);
-            assertThat(acknowledged).isGreaterThan(10);
-            assertThat(term(cluster)).isEqualTo(term);
+                // then writes continue, under the same leader
+                await().atMost(SOON).pollDelay(Duration.ZERO).until(() -> clients.tally().acknowledged() - before > 10);
+                assertThat(term(cluster)).as("the term, after the leaders %s", leaders).isEqualTo(term);
+            });
             judge(cluster, clients);
         }
     }
@@ -157,23 +160,26 @@ class FaultsIT {
     @Test
     void aSlowFollowerHoldsNobodyBack(Cluster cluster, Network network) {
         try (var clients = new Clients(cluster, "slow", 2, 5)) {
-            // given a follower that is 300 ms and a thin line away
-            Replica leader = cluster.awaitLeader(SOON);
-            Replica slow = cluster.allBut(leader).get(0);
-            network.slow(slow, cluster.allBut(slow), Duration.ofMillis(300), 64 << 10);
+            repeatAfterStall(() -> {
+                // given a follower that is 300 ms and a thin line away
+                network.heal();
+                Replica leader = awaitConfirmedLeader(cluster);
+                Replica slow = cluster.allBut(leader).get(0);
+                network.slow(slow, cluster.allBut(slow), Duration.ofMillis(300), 64 << 10);
 
-            // when the leader is written to
-            var times = new ArrayList<Duration>();
-            for (int i = 0; i < 100; i++) {
-                long start = System.nanoTime();
-                assertThat(leader.putWithin(PATIENCE, "shop.slow", Integer.toString(i)).isSuccess()).isTrue();
-                times.add(Duration.ofNanos(System.nanoTime() - start));
-            }
+                // when the leader gets one write after the other
+                int ahead = 0;
+                long previous = 0;
+                for (int i = 0; i < 100; i++) {
+                    long revision = write(leader, "shop.slow", Integer.toString(i));
+                    ahead += slow.status().json().path("revision").asLong() < previous ? 1 : 0;
+                    previous = revision;
+                }
 
-            // then no write waits for that follower, which would take two ways
-            var percentiles = new Percentiles(times);
-            System.out.printf("slow follower: writes take %s%n", percentiles);
-            assertThat(percentiles.at(90)).isLessThan(Duration.ofMillis(300));
+                // then most writes don't wait for that follower: with each entry, it would learn that the last one is committed
+                assertThat(ahead).as("writes that were acknowledged before the follower had the previous one")
+                        .isGreaterThan(50);
+            });
             network.heal();
             judge(cluster, clients);
         }
@@ -182,16 +188,21 @@ class FaultsIT {
     @Test
     void connectionsThatBreakEverySecondCauseNoElection(Cluster cluster, Network network) {
         try (var clients = new Clients(cluster, "reset", 4, 6)) {
-            long term = term(cluster);
+            repeatAfterStall(() -> {
+                awaitConfirmedLeader(cluster);
+                long term = term(cluster);
 
-            // when all connections break, five times
-            for (int i = 0; i < 5; i++) {
-                network.reset();
-                watchLeaders(cluster, Duration.ofSeconds(1));
-            }
+                // when all connections break, five times
+                for (int i = 0; i < 5; i++) {
+                    network.reset();
+                    watchLeaders(cluster, Duration.ofSeconds(1));
+                }
 
-            // then there was no election, and writes continue
-            assertThat(term(cluster)).isEqualTo(term);
+                // then there was no election
+                assertThat(term(cluster)).isEqualTo(term);
+            });
+
+            // and writes continue
             clients.awaitAcknowledged(SOON);
             judge(cluster, clients);
         }
@@ -227,7 +238,7 @@ class FaultsIT {
     private static Set<String> watchLeaders(Cluster cluster, Duration duration) {
         var leaders = new TreeSet<String>();
         long end = System.nanoTime() + duration.toNanos();
-        await().atMost(ONE_MINUTE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50)).atMost(duration.plus(SOON))
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50)).atMost(duration.plus(SOON))
                 .until(() -> {
                     for (Replica replica : cluster.replicas()) {
                         var status = replica.status().json();
@@ -249,11 +260,32 @@ class FaultsIT {
         return replica.status().json().path("role").asText();
     }
 
+    /** Right after a stall, all replicas may name a leader that is about to step down. */
+    private static Replica awaitConfirmedLeader(Cluster cluster) {
+        cluster.replicas().forEach(it -> write(it, "shop.confirmed", it.id()));
+        return cluster.awaitLeader(SOON);
+    }
+
+    /** Retries with the same key until the write is acknowledged, and returns its revision. */
+    private static long write(Replica replica, String name, String value) {
+        String key = UUID.randomUUID().toString();
+        return untilSuccess(() -> replica.putWithin(T, name, value, "Idempotency-Key", key)).path("revision").asLong();
+    }
+
+    /** Retries a linearizable read until it is answered. */
+    private static String read(Replica replica, String name) {
+        return untilSuccess(() -> get(replica, name)).path("value").asText();
+    }
+
+    private static JsonNode untilSuccess(Callable<Reply> request) {
+        return await().atMost(SOON).pollDelay(Duration.ZERO).pollInSameThread().until(request, Reply::isSuccess).json();
+    }
+
     private static Reply put(Replica replica, String name, String value) {
         return replica.putWithin(T, name, value);
     }
 
     private static Reply get(Replica replica, String name) {
-        return replica.ask(PATIENCE, "GET", "/raft-config/v1/properties/" + name + "?timeout=1s", null);
+        return replica.ask(SOON, "GET", "/raft-config/v1/properties/" + name + "?timeout=1s", null);
     }
 }

@@ -24,9 +24,9 @@ class FlagsIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 
     private final Path directory = ThreeReplicas.directory(FlagsIT.class);
-    private final Cluster cluster = Cluster.of(ThreeReplicas.app(), directory, Cluster.SMALL_JVM, 1);
+    private final Cluster cluster = Cluster.of(ThreeReplicas.app(), directory, LongLimits.JVM, 1);
     private final Replica shop = cluster.replicas().get(0);
-    private final Followers followers = new Followers(cluster, directory, Cluster.SMALL_JVM);
+    private final Followers followers = new Followers(cluster, directory, LongLimits.JVM);
     private final List<Replica> orders = List.of(followers.make("orders-1"), followers.make("orders-2"));
 
     @BeforeAll

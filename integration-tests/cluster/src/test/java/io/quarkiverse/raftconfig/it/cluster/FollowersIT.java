@@ -19,8 +19,10 @@ import org.junit.jupiter.api.Test;
 class FollowersIT {
     private static final int MEMBERS = 3;
 
-    private final Cluster cluster = Cluster.of(app(), directory(FollowersIT.class), Cluster.SMALL_JVM, MEMBERS);
-    private final Followers followers = new Followers(cluster, directory(FollowersIT.class), Cluster.SMALL_JVM);
+    private final Cluster cluster = Cluster.of(app(), directory(FollowersIT.class), LongLimits.JVM_WITH_EXPIRING_LIMITS,
+            MEMBERS);
+    private final Followers followers = new Followers(cluster, directory(FollowersIT.class),
+            LongLimits.JVM_WITH_EXPIRING_LIMITS);
 
     @BeforeEach
     void startMembers() {
@@ -44,14 +46,12 @@ class FollowersIT {
         // given a follower that serves others, one that knows only this one, and one of another application
         Replica serving = followers.make("serving");
         Followers.serve(serving);
-        serving.start();
-        serving.awaitReady(Cluster.START_TIMEOUT);
         Replica second = followers.make("second", List.of(serving));
         Replica orders = followers.make("orders");
         orders.set("QUARKUS_PROFILE", "prod,orders");
         orders.useApp(followers.withNumberAsBanner());
-        List.of(second, orders).forEach(Replica::start);
-        List.of(second, orders).forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
+        List.of(serving, second, orders).forEach(Replica::start);
+        List.of(serving, second, orders).forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
 
         // then each application reads its own value, or else the one for all
         assertThat(Api.injectedBanner(second)).isEqualTo("for all");

@@ -25,7 +25,7 @@ class GitPageIT {
     private static final Path PAGE = Path.of("..", "..", "docs", "git.md");
     private static final String API = "/raft-config/v1";
     private static final List<Cluster> CLUSTERS = Stream.of("staging", "production").map(
-            it -> Cluster.of(ThreeReplicas.app(), ThreeReplicas.directory(GitPageIT.class).resolve(it), Cluster.SMALL_JVM, 1))
+            it -> Cluster.of(ThreeReplicas.app(), ThreeReplicas.directory(GitPageIT.class).resolve(it), LongLimits.JVM, 1))
             .toList();
     private static final Replica STAGING = CLUSTERS.get(0).replicas().get(0);
     private static final Replica PRODUCTION = CLUSTERS.get(1).replicas().get(0);

@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.restassured.http.ContentType;
@@ -31,6 +34,7 @@ import io.restassured.path.json.JsonPath;
  * client.
  */
 @Tag("thorough")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LiveIT {
     private static final String OPENING = "drawer.opening";
     private static final String BANK = "quarkus.rest-client.bank.url";
@@ -39,26 +43,32 @@ class LiveIT {
     private static final String HANGS = "1h";
 
     private final Path app = Path.of(required("cluster.live"));
-    private final Cluster cluster = Cluster.of(app, directory(LiveIT.class), Cluster.SMALL_JVM, 3);
-    private final Followers followers = new Followers(cluster, directory(LiveIT.class), Cluster.SMALL_JVM);
+    private final Cluster cluster = Cluster.of(app, directory(LiveIT.class), LongLimits.JVM_WITH_EXPIRING_LIMITS, 3);
+    private final Followers followers = new Followers(cluster, directory(LiveIT.class), LongLimits.JVM_WITH_EXPIRING_LIMITS);
     private final List<Replica> all = new ArrayList<>(cluster.replicas());
     private final Replica writer = all.get(0);
     private final String key = Cluster.secret();
 
-    @BeforeEach
+    @BeforeAll
     void start() {
         cluster.replicas().forEach(this::encryptsTheSign);
         cluster.replicas().forEach(it -> it.set("quarkus.raft-config.followers.write", "drawer."));
-        cluster.start();
         Replica follower = followers.make("follower");
         follower.useApp(app);
         encryptsTheSign(follower);
         follower.start();
+        cluster.start();
         follower.awaitReady(Cluster.START_TIMEOUT);
         all.add(follower);
     }
 
     @AfterEach
+    void removeTheOpening() {
+        Api.at(writer).delete(Api.property(OPENING)).then().statusCode(oneOf(200, 404));
+        awaitEverywhere("0", 0);
+    }
+
+    @AfterAll
     void close() {
         followers.close();
         cluster.close();
@@ -66,17 +76,20 @@ class LiveIT {
 
     @Test
     void callersKeepTheOldInstanceAndATrialKeepsTheValueOut() throws IOException {
+        long revision = Api.revision(writer);
+        Map<Replica, Long> failures = all.stream().collect(Collectors.toMap(it -> it, LiveIT::failedCreations));
+
         // when a value is tried with which the constructor throws, then one instance sees it, and it is not stored
         Reply thrown = Api.tryOutIdly(writer, Map.of(OPENING, THROWS));
         assertThat(thrown.status()).as(thrown.body()).isEqualTo(422);
         assertThat(thrown.body()).contains("can't use the new values in", "Drawer");
-        assertThat(all).filteredOn(it -> it.logTail(100).contains("RAFTCFG05307")).hasSize(1);
+        assertThat(all).filteredOn(it -> failedCreations(it) > failures.getOrDefault(it, 0L)).hasSize(1);
 
         // and the same if it hangs
         Reply hung = Api.tryOutIdly(writer, Map.of(OPENING, HANGS));
         assertThat(hung.status()).as(hung.body()).isEqualTo(422);
         assertThat(hung.body()).contains("is still creating", "Drawer");
-        assertThat(Api.revision(writer)).isZero();
+        assertThat(Api.revision(writer)).isEqualTo(revision);
         awaitEverywhere("0", 0);
 
         // when it is only a little slow, then the value is stored
@@ -127,7 +140,7 @@ class LiveIT {
     }
 
     private static JsonPath awaited(Replica through, String opening) {
-        return Api.at(through).queryParam("await", "applied").queryParam("timeout", "14s").contentType(ContentType.TEXT)
+        return Api.at(through).queryParam("await", "applied").queryParam("timeout", "60s").contentType(ContentType.TEXT)
                 .body(opening).put(Api.property(OPENING)).then().statusCode(oneOf(200, 201)).extract().jsonPath();
     }
 
@@ -162,7 +175,7 @@ class LiveIT {
         byte[] backup = Api.at(writer).get("/raft-config/v1/backup").then().statusCode(200).extract().asByteArray();
         assertThat(backup).asString(StandardCharsets.ISO_8859_1).contains(SIGN).doesNotContain("only for members");
 
-        try (Cluster other = Cluster.of(app, directory, Cluster.SMALL_JVM, 1)) {
+        try (Cluster other = Cluster.of(app, directory, LongLimits.JVM, 1)) {
             // when it is restored into a running application
             Replica restored = other.replicas().get(0);
             encryptsTheSign(restored);
@@ -175,6 +188,10 @@ class LiveIT {
             awaitProbe(restored, "bean", "only for members");
             awaitProbe(restored, "pool", "6");
         }
+    }
+
+    private static long failedCreations(Replica replica) {
+        return replica.logTail(Integer.MAX_VALUE).lines().filter(it -> it.contains("RAFTCFG05307")).count();
     }
 
     private void encryptsTheSign(Replica replica) {

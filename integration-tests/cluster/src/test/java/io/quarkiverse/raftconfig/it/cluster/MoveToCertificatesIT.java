@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.it.cluster;
 
 import java.util.List;
 
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -17,11 +16,6 @@ class MoveToCertificatesIT {
 
     static boolean canMakeCertificates() {
         return Certificates.canBeMade();
-    }
-
-    @BeforeAll
-    static void configure(Cluster cluster) {
-        ThreeReplicas.tolerateStalls(cluster);
     }
 
     @Test

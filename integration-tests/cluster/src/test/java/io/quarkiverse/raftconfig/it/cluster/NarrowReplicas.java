@@ -23,6 +23,6 @@ final class NarrowReplicas extends ThreeReplicas {
     @Override
     Cluster make(ExtensionContext context, Path directory) {
         List<Integer> ports = Ports.free(2 * SIZE);
-        return Cluster.of(app(), directory, Cluster.SMALL_JVM, ports.subList(0, SIZE), ports.subList(SIZE, 2 * SIZE), SETTINGS);
+        return Cluster.of(app(), directory, LongLimits.JVM, ports.subList(0, SIZE), ports.subList(SIZE, 2 * SIZE), SETTINGS);
     }
 }

@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /** A request that waits at the port of a replica, which need not run for that: its kernel has taken it. */
 final class Question {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Socket socket;
 

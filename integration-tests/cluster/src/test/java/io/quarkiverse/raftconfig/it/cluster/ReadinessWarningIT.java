@@ -25,7 +25,7 @@ class ReadinessWarningIT {
     void isLoggedOnceInKubernetesWithoutTheSetting(boolean inKubernetes, String readiness, int warnings) throws IOException {
         // The build itself may run in Kubernetes.
         Map<String, String> environment = Map.of("KUBERNETES_SERVICE_HOST", inKubernetes ? "127.0.0.1" : "");
-        try (Replica replica = new Replica("a", Ports.free(), directory, ThreeReplicas.app(), Cluster.SMALL_JVM,
+        try (Replica replica = new Replica("a", Ports.free(), directory, ThreeReplicas.app(), LongLimits.JVM,
                 environment)) {
             if (readiness != null) {
                 replica.set("quarkus.raft-config.health.readiness", readiness);

@@ -10,6 +10,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RehearsedRestartIT {
     @Test
     void causesOneElectionAtMostForEachReplicaAndLosesNoWrite(Cluster cluster) {
-        RollingRestart.of(cluster);
+        RollingRestart.measure(cluster);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class RelayTest {
     private static final String ADDRESS = "127.1.1.1";
     private static final int SILENCE_MILLIS = 200;
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int PATIENCE_MILLIS = 60_000;
 
     private final Lane there = new Lane(1);
     private final Lane back = new Lane(2);

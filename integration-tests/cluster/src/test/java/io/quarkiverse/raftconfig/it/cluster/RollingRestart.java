@@ -7,11 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Each of three replicas is stopped in order and started again, as for an upgrade, while a client writes. The longest time
- * between two acknowledgements is printed, beside that of a time in which nothing happens:
- * {@code -Dcluster.undisturbed-seconds}.
- */
+/** Each of three replicas is stopped in order and started again, as for an upgrade, while a client writes. */
 final class RollingRestart {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int UNDISTURBED_WRITES = 100 * Integer.getInteger("cluster.undisturbed-seconds", 5);
@@ -19,38 +15,54 @@ final class RollingRestart {
     private RollingRestart() {
     }
 
-    /** There is one election at most for each replica, and no write is lost. */
-    static void of(Cluster cluster) {
-        of(cluster, List.of(replica -> {
-        }));
+    /**
+     * There is one election at most for each replica, and no write is lost.
+     *
+     * @param changes one for each rolling restart, made to each replica while it is stopped
+     */
+    static void of(Cluster cluster, List<Consumer<Replica>> changes) {
+        underWrites(cluster, writes -> {
+            changes.forEach(change -> cluster.replicas().forEach(replica -> restart(cluster, replica, change, writes)));
+            handOverToEach(cluster, writes);
+        });
     }
 
-    /** @param changes one for each rolling restart, made to each replica while it is stopped */
-    static void of(Cluster cluster, List<Consumer<Replica>> changes) {
-        // given a client that writes a hundred times a second
-        try (SteadyWrites writes = SteadyWrites.through(cluster.replicas())) {
-            writes.awaitMore(200);
-            writes.report("before");
+    /**
+     * The same without a change. It also prints the longest time between two acknowledgements, beside that of a time in which
+     * nothing happens: {@code -Dcluster.undisturbed-seconds}.
+     */
+    static void measure(Cluster cluster) {
+        underWrites(cluster, writes -> {
             var stretches = new ArrayList<SteadyWrites.Stretch>();
-            changes.forEach(change -> cluster.replicas()
-                    .forEach(replica -> stretches.addAll(restart(cluster, replica, change, writes))));
+            cluster.replicas().forEach(replica -> stretches.addAll(restart(cluster, replica, unchanged -> {
+            }, writes)));
             int restarts = stretches.stream().mapToInt(SteadyWrites.Stretch::writes).sum();
             Duration longest = stretches.stream().map(SteadyWrites.Stretch::longestGap).max(Duration::compareTo).orElseThrow();
 
-            // and the longest gap is to be held against that of a time in which nothing happens
             writes.awaitMore(UNDISTURBED_WRITES);
             Duration undisturbed = writes.report("undisturbed").longestGap();
 
-            // as is that of the leadership alone, handed over to replicas that are no beginners: each has led before
+            // The second round shows the hand-over alone, because each replica has led before.
             handOverToEach(cluster, writes);
             writes.report("each leads once");
             handOverToEach(cluster, writes);
             Duration handedOver = writes.report("each leads again").longestGap();
             System.out.printf("rolling restart: longest gap %s of %d writes, undisturbed %s, leadership handed over %s%n",
                     Percentiles.millis(longest), restarts, Percentiles.millis(undisturbed), Percentiles.millis(handedOver));
+        });
+    }
+
+    private static void underWrites(Cluster cluster, Consumer<SteadyWrites> restarts) {
+        // given a client that writes a hundred times a second
+        try (SteadyWrites writes = SteadyWrites.through(cluster.replicas())) {
+            writes.awaitMore(200);
+            writes.report("before");
+
+            // when the replicas restart
+            restarts.accept(writes);
             writes.stop();
 
-            // and nothing that was acknowledged is lost, and nothing failed that a client can't repeat
+            // then nothing that was acknowledged is lost, and nothing failed that a client can't repeat
             writes.assertNoErrors();
             cluster.replicas().forEach(writes::assertNothingLostAt);
         }

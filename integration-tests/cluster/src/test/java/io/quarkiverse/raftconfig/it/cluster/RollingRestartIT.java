@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.it.cluster;
 
 import java.util.List;
 
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -12,11 +11,6 @@ import org.junit.jupiter.api.Test;
 class RollingRestartIT {
     private static final String SECRET = "quarkus.raft-config.peer.secret";
     private static final String PREVIOUS = "quarkus.raft-config.peer.previous-secret";
-
-    @BeforeAll
-    static void configure(Cluster cluster) {
-        ThreeReplicas.tolerateStalls(cluster);
-    }
 
     /** The secret can be changed by that, too: one that is cut off would not become ready, or cause elections. */
     @Test

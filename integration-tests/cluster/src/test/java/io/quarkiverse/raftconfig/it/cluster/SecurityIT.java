@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -25,11 +24,6 @@ class SecurityIT {
 
     static boolean canMakeCertificates() {
         return Certificates.canBeMade();
-    }
-
-    @BeforeAll
-    static void configure(Cluster cluster) {
-        ThreeReplicas.tolerateStalls(cluster);
     }
 
     @Test

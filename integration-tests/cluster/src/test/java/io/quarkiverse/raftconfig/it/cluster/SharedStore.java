@@ -33,10 +33,10 @@ final class SharedStore implements AutoCloseable {
     private final Followers followers;
 
     SharedStore(Path directory) throws IOException {
-        cluster = Cluster.of(ThreeReplicas.app(), directory, Cluster.SMALL_JVM, 2);
+        cluster = Cluster.of(ThreeReplicas.app(), directory, LongLimits.JVM_WITH_EXPIRING_LIMITS, 2);
         cluster.replicas().forEach(it -> it.set(SETTING + "followers.settings", "true"));
         operators = cluster.replicas().stream().map(Operator::new).toList();
-        followers = new Followers(cluster, directory, Cluster.SMALL_JVM);
+        followers = new Followers(cluster, directory, LongLimits.JVM_WITH_EXPIRING_LIMITS);
 
         nextOrders = follower("orders", "orders-next", 1);
         nextOrders.useApp(followers.withNumberAs("door.sign", app));

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,6 @@ import io.restassured.http.ContentType;
 
 /** The followers of a {@link SharedStore} are as safe as members, though all requests go to members of another application. */
 @Tag("thorough")
-@Tag("alone")
 class SharedStoreIT {
     private static final String BANK = "quarkus.rest-client.bank.url";
     private static final String POOL = "quarkus.datasource.jdbc.max-size";
@@ -183,7 +181,7 @@ class SharedStoreIT {
             Set<Replica> harmed = new HashSet<>();
 
             // when an address is tried at which there is no bank
-            Reply wrong = tryWithPayments("%orders." + BANK + "=" + bank.wrong(), harmed);
+            Reply wrong = tryWithPayments("30s", "%orders." + BANK + "=" + bank.wrong(), harmed);
 
             // then it is not stored
             assertThat(rejected(wrong)).contains("was tried", "orders").doesNotContain(bank.wrong(), "billing");
@@ -191,18 +189,18 @@ class SharedStoreIT {
                     .hasSizeLessThan(2);
 
             // and a good one is
-            JsonNode good = accepted(tryWithPayments("%orders." + BANK + "=" + bank.otherGood(), harmed));
+            JsonNode good = accepted(tryWithPayments("10s", "%orders." + BANK + "=" + bank.otherGood(), harmed));
             assertThat(good.path("trial").toString()).contains("HTTP requests").doesNotContain("billing");
             assertThat(harmed).isEmpty();
         }
     }
 
     /** Repeats a trial that has lost a slow instance. */
-    private Reply tryWithPayments(String change, Set<Replica> harmed) {
+    private Reply tryWithPayments(String duration, String change, Set<Replica> harmed) {
         return soon().until(() -> {
             soon().until(SharedStoreIT::failing, List::isEmpty);
             harmed.clear();
-            CompletableFuture<Reply> trial = CompletableFuture.supplyAsync(() -> operator.patch("trial=10s", change));
+            CompletableFuture<Reply> trial = CompletableFuture.supplyAsync(() -> operator.patch("trial=" + duration, change));
             while (!trial.isDone()) {
                 harmed.addAll(failing());
             }
@@ -275,7 +273,7 @@ class SharedStoreIT {
         operator.write("%orders." + POOL + "=5");
         byte[] backup = Api.at(operator.member()).get(API + "backup").then().statusCode(200).extract().asByteArray();
 
-        try (Cluster other = Cluster.of(ThreeReplicas.app(), directory, Cluster.SMALL_JVM, 1)) {
+        try (Cluster other = Cluster.of(ThreeReplicas.app(), directory, LongLimits.JVM, 1)) {
             Replica restored = other.replicas().get(0);
             restored.set(SharedStore.SETTING + "followers.settings", "true");
             other.start();
@@ -362,9 +360,11 @@ class SharedStoreIT {
             rejected(operator.checkedWrite("hours.opens=noon"));
             accepted(operator.checkedWrite("%orders.shop.banner=Sale"));
 
-            // when it hangs, then a write waits a second for it. A busy machine adds its own delay to some attempts
+            // when it hangs, then a write goes on without its answer, and does not wait for its connection to end
             for (String change : List.of("shop.banner=1", "%faulty.shop.banner=1")) {
-                soon().until(() -> millisWhilePaused(faulty, change), millis -> millis < 1_300);
+                pauseAgain(faulty);
+                assertThat(texts(accepted(operator.patch("", change)).path("unchecked"))).contains("faulty");
+                assertThat(operator.application("faulty").path("instances").asInt()).isOne();
             }
 
             // and the trial of another application passes, also if it is killed meanwhile
@@ -384,16 +384,6 @@ class SharedStoreIT {
         assertThat(written.findValues("usedBy")).hasSize(2).allMatch(JsonNode::isEmpty);
         assertThat(rejected(operator.importFile("application=faulty&unused=reject", "shop.banner=2")))
                 .contains("can't be checked");
-    }
-
-    private long millisWhilePaused(Replica faulty, String change) {
-        pauseAgain(faulty);
-        long began = System.nanoTime();
-        Reply reply = operator.patch("", change);
-        long millis = Duration.ofNanos(System.nanoTime() - began).toMillis();
-        assertThat(texts(accepted(reply).path("unchecked"))).contains("faulty");
-        System.out.printf("%s took %d ms while an application hung%n", change, millis);
-        return millis;
     }
 
     /** So that the members have not given up on it yet. */

@@ -22,6 +22,7 @@ final class ShopPods implements AutoCloseable {
     static final String SERVICE = "shop-peers";
 
     private final Path directory;
+    private final List<String> jvm;
     private final int peerPort = Ports.free();
     private final String secret = Cluster.secret();
     private final StatefulSet set = Manifests.generated();
@@ -30,8 +31,9 @@ final class ShopPods implements AutoCloseable {
     private final Map<String, Replica> pods = new TreeMap<>();
 
     /** @param most how many pods there can be */
-    ShopPods(Path directory, int most) throws IOException {
+    ShopPods(Path directory, int most, List<String> jvm) throws IOException {
         this.directory = directory;
+        this.jvm = jvm;
         Files.writeString(hosts(), IntStream.range(0, most)
                 .mapToObj(i -> address(i) + " shop-" + i + "." + SERVICE + " " + SERVICE)
                 .collect(Collectors.joining("\n", "127.0.0.1 localhost\n", "\n")));
@@ -71,7 +73,7 @@ final class ShopPods implements AutoCloseable {
 
     /** For a process that knows the names of the pods. */
     List<String> jvmOptions() {
-        List<String> options = new ArrayList<>(Cluster.SMALL_JVM);
+        List<String> options = new ArrayList<>(jvm);
         options.add("-Djdk.net.hosts.file=" + hosts());
         options.add("-Dvertx.disableDnsResolver=true");
         return options;

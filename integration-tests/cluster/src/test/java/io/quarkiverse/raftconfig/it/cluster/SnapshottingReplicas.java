@@ -8,7 +8,7 @@ import java.util.Map;
  */
 final class SnapshottingReplicas extends ThreeReplicas {
     SnapshottingReplicas() {
-        super(Map.of(
+        super(Map.of("quarkus.raft-config.election-timeout", "1s",
                 "quarkus.raft-config.history.revisions", "1",
                 "quarkus.raft-config.snapshot.entries", "800",
                 "quarkus.raft-config.snapshot.size", "4M"));

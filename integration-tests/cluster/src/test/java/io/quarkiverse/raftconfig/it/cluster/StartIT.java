@@ -28,7 +28,7 @@ class StartIT {
     void loadsNoMoreClassesThanItNeeds(@TempDir Path directory) throws Exception {
         // given a cluster of one that writes down each class that it loads
         Path log = directory.resolve("classes.log");
-        List<String> options = new ArrayList<>(Cluster.SMALL_JVM);
+        List<String> options = new ArrayList<>(LongLimits.JVM);
         options.add(LoadedClasses.option(log));
         try (Replica replica = new Replica("a", Ports.free(), directory,
                 ThreeReplicas.jar(), options, Map.of())) {

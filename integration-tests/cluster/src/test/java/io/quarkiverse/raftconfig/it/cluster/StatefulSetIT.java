@@ -26,9 +26,9 @@ class StatefulSetIT {
 
     @Test
     void membersFollowThePodsWhileWritesGoOn() throws IOException {
-        try (ShopPods pods = new ShopPods(directory, MOST)) {
+        try (ShopPods pods = new ShopPods(directory, MOST, LongLimits.JVM)) {
             // given a set of three, which finds itself by the names that Kubernetes gives
-            pods.with("quarkus.raft-config.remove-gone-after", "3s").with("quarkus.raft-config.replace-lost-after", "2s");
+            pods.with("quarkus.raft-config.remove-gone-after", "5s").with("quarkus.raft-config.replace-lost-after", "2s");
             List<Replica> three = pods.scale(0, 3);
             three.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
             try (SteadyWrites writes = SteadyWrites.through(three)) {

@@ -91,6 +91,7 @@ class StoreIT {
                 ports.get(0).toString(), "--followers-port", ports.get(1).toString(), "--directory",
                 directory.resolve("local").toString());
         command.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        LongLimits.passTo(command);
         Process run = Orphans.watch(command.redirectErrorStream(true).redirectOutput(output.toFile()).start());
         try (Replica service = process("service", ThreeReplicas.app())) {
             await().atMost(Cluster.START_TIMEOUT)
@@ -126,8 +127,8 @@ class StoreIT {
     }
 
     private Replica process(String name, Path app) {
-        return new Replica(name, Ports.free(), directory.resolve(name), app, Cluster.SMALL_JVM,
-                Map.of("quarkus.raft-config.startup.timeout", Cluster.START_TIMEOUT.toSeconds() + "s"));
+        return new Replica(name, Ports.free(), directory.resolve(name), app, LongLimits.JVM,
+                Map.of());
     }
 
     private static void start(Replica process) {

@@ -25,7 +25,7 @@ class ThreeReplicas
 
     private final Map<String, String> settings;
 
-    /** With the defaults of every setting. */
+    /** With {@link LongLimits}, and otherwise the default settings. */
     ThreeReplicas() {
         this(Map.of());
     }
@@ -50,11 +50,6 @@ class ThreeReplicas
         return Path.of(required("cluster.directory"), test.getSimpleName());
     }
 
-    /** Raises the election timeout, so that a short stall on a busy machine causes no election. */
-    static void tolerateStalls(Cluster unstarted) {
-        unstarted.replicas().forEach(it -> it.set("quarkus.raft-config.election-timeout", "4s"));
-    }
-
     static String required(String property) {
         String value = System.getProperty(property);
         if (value == null) {
@@ -72,7 +67,7 @@ class ThreeReplicas
     /** A cluster that is yet to be started. */
     Cluster make(ExtensionContext context, Path directory) {
         List<Integer> ports = Ports.free(2 * SIZE);
-        return Cluster.of(app(), directory, Cluster.SMALL_JVM, ports.subList(0, SIZE), ports.subList(SIZE, 2 * SIZE), settings);
+        return Cluster.of(app(), directory, LongLimits.JVM, ports.subList(0, SIZE), ports.subList(SIZE, 2 * SIZE), settings);
     }
 
     @Override

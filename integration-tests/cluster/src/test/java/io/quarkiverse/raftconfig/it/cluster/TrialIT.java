@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,8 @@ class TrialIT {
     private static final String FOLLOWER = "follower-";
     private static final int REPLICAS = 5;
     /** So that a value can end the process. */
-    private static final List<String> JVM = Stream.concat(Cluster.SMALL_JVM.stream(), Stream.of("-XX:+ExitOnOutOfMemoryError"))
+    private static final List<String> JVM = Stream
+            .concat(LongLimits.JVM_WITH_EXPIRING_LIMITS.stream(), Stream.of("-XX:+ExitOnOutOfMemoryError"))
             .toList();
 
     private final PaymentService service = new PaymentService();
@@ -82,7 +84,9 @@ class TrialIT {
         assertOnlyTriersAreHarmed(tryOut(Map.of(TIMEOUT, PaymentService.MILLIS / 2 + "ms")), 422, "HTTP requests");
 
         // and when payments hang
-        assertOnlyTriersAreHarmed(tryOut(Map.of(ADDRESS, service.silent(), TIMEOUT, "1h")), 422, "HTTP requests");
+        assertOnlyTriersAreHarmed(
+                Api.tryOut(conductor(), Map.of(ADDRESS, service.silent(), TIMEOUT, "1h"), Duration.ofMinutes(1)), 422,
+                "HTTP requests");
 
         // and when the value ends the process, which does not use it any more after its restart
         assertOnlyTriersAreHarmed(tryOut(Map.of(RECEIPT, "2000000000")), 409, "has disappeared");
@@ -94,7 +98,7 @@ class TrialIT {
         awaitOldValues();
 
         // when all can pay at the new address, then it is written, and no payment fails
-        Reply good = tryOut(Map.of(ADDRESS, service.otherGood()));
+        Reply good = Api.tryOut(conductor(), Map.of(ADDRESS, service.otherGood()), Duration.ofSeconds(10));
         assertThat(good.status()).as(good.body()).isEqualTo(200);
         assertThat(Api.readLinearizable(conductor(), ADDRESS)).isEqualTo(service.otherGood());
         customers.awaitAllPay();

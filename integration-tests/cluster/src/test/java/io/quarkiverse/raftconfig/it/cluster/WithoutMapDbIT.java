@@ -19,8 +19,8 @@ class WithoutMapDbIT {
             assertThat(APP.resolveSibling("lib/main")).isDirectoryContaining("glob:**raft-config-core*")
                     .isDirectoryNotContaining("glob:**{mapdb.mapdb,eclipse-collections,kotlin-stdlib,guava.guava,lz4}*");
         }
-        try (Cluster cluster = Cluster.of(ThreeReplicas.app(), directory, Cluster.SMALL_JVM, 1);
-                Followers followers = new Followers(cluster, directory, Cluster.SMALL_JVM)) {
+        try (Cluster cluster = Cluster.of(ThreeReplicas.app(), directory, LongLimits.JVM, 1);
+                Followers followers = new Followers(cluster, directory, LongLimits.JVM)) {
             cluster.start();
             Replica follower = followers.make("orders");
             follower.useApp(APP);
@@ -36,7 +36,7 @@ class WithoutMapDbIT {
 
     @Test
     void asAMemberItSaysWhatIsMissing() {
-        try (Cluster cluster = Cluster.of(APP, directory, Cluster.SMALL_JVM, 1)) {
+        try (Cluster cluster = Cluster.of(APP, directory, LongLimits.JVM, 1)) {
             Replica member = cluster.replicas().get(0);
 
             member.start();
