@@ -53,6 +53,10 @@ final class InProcessCluster implements AutoCloseable {
      * @param tls whether the nodes talk over TLS
      */
     static InProcessCluster start(Path directory, boolean tls) {
+        return start(directory, tls, RaftSettings.DEFAULTS);
+    }
+
+    static InProcessCluster start(Path directory, boolean tls, RaftSettings raft) {
         SortedMap<NodeId, Integer> ports = new TreeMap<>();
         SortedMap<NodeId, String> members = new TreeMap<>();
         for (int port : Ports.free(SIZE)) {
@@ -60,7 +64,7 @@ final class InProcessCluster implements AutoCloseable {
             ports.put(id, port);
             members.put(id, "127.0.0.1:" + port);
         }
-        var settings = new NodeSettings(RaftSettings.DEFAULTS, members, 10_000, 16 << 20, 1024, 10_000, 600_000,
+        var settings = new NodeSettings(raft, members, 10_000, 16 << 20, 1024, 10_000, 600_000,
                 HistoryLimits.DEFAULTS, StoreLimits.DEFAULTS, new MembershipSettings(true, List.of(), null, 0, 0, 0),
                 NodeSettings.SNAPSHOT_CHUNK_BYTES);
         var cluster = new InProcessCluster();

@@ -17,9 +17,15 @@ import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
+import io.quarkiverse.raftconfig.raft.RaftSettings;
+
 /** The benchmarks run; what they measure here means nothing. */
 @Tag("thorough")
 class SmokeTest {
+
+    /** With an election timeout of 10 s: a stall must not cause an election, which would fail writes. */
+    private static final RaftSettings RAFT = new RaftSettings(10_000, 100, 512 << 10, 64, 4 << 20, 256L << 20);
+
     @Test
     void aReadIsMeasuredInEachPlace() throws Exception {
         // when each benchmark is run for a moment, in this process
@@ -37,7 +43,7 @@ class SmokeTest {
     @Test
     void writersGetTheirWritesAcknowledged(@TempDir Path directory) {
         // when a few writers have written for a moment to three nodes
-        try (var cluster = InProcessCluster.start(directory, true)) {
+        try (var cluster = InProcessCluster.start(directory, true, RAFT)) {
             var result = Writers.run(8, Duration.ZERO, Duration.ofSeconds(1), cluster::write);
 
             // then they were heard, all of them
@@ -49,9 +55,9 @@ class SmokeTest {
     @Test
     void countedWritesAreAllAcknowledged(@TempDir Path directory) throws Exception {
         // when so many are written, of lengths that change
-        try (var cluster = InProcessCluster.start(directory, false)) {
+        try (var cluster = InProcessCluster.start(directory, false, RAFT)) {
             var writes = CountedWrites.start(4, 300, 10, 20, 180, cluster::write);
-            writes.done().get(30, TimeUnit.SECONDS);
+            writes.done().get(2, TimeUnit.MINUTES);
 
             // then so many were acknowledged
             assertThat(writes.acknowledged()).isEqualTo(300);

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,10 +23,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 /** The HTTP API of the application under test. */
 public final class Api {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private Api() {
+    }
+
+    /** Waits long enough for a busy machine. */
+    public static ConditionFactory soon() {
+        return Awaitility.await().atMost(PATIENCE);
     }
 
     public record Answer(int status, String text) {
@@ -86,8 +94,10 @@ public final class Api {
 
     public static Answer send(String method, String path, String type, String body) {
         int port = ConfigProvider.getConfig().getValue("quarkus.http.test-port", Integer.class);
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/raft-config/v1/" + path))
-                .timeout(Duration.ofSeconds(30)).header("Content-Type", type)
+        String timeout = method.equals("GET") ? "" : (path.contains("?") ? "&" : "?") + "timeout=50s";
+        HttpRequest request = HttpRequest
+                .newBuilder(URI.create("http://localhost:" + port + "/raft-config/v1/" + path + timeout))
+                .timeout(PATIENCE).header("Content-Type", type)
                 .method(method, HttpRequest.BodyPublishers.ofString(body)).build();
         try {
             HttpResponse<String> response = CLIENT.send(request, HttpResponse.BodyHandlers.ofString());

@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.it.live;
 
+import static io.quarkiverse.raftconfig.it.live.Api.soon;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,13 +40,13 @@ class CachesTest {
         assertThat(quotes.rate("EUR")).isEqualTo(cached);
 
         assertThat(Api.set("quarkus.cache.caffeine.rates.expire-after-write", "1ms")).isEqualTo("live");
-        await().until(() -> quotes.rate("EUR") != cached);
+        soon().until(() -> quotes.rate("EUR") != cached);
         assertThat(Api.restartPending()).noneMatch(it -> it.contains("cache"));
 
         removeValues();
         // Each look comes a tenth of a second after the one before.
         AtomicInteger before = new AtomicInteger();
-        await().until(() -> quotes.rate("EUR"), it -> it == before.getAndSet(it));
+        soon().until(() -> quotes.rate("EUR"), it -> it == before.getAndSet(it));
     }
 
     @Test
@@ -57,7 +57,7 @@ class CachesTest {
         cache.put("expired", CompletableFuture.completedFuture(1));
         Api.set("quarkus.cache.caffeine.prices.expire-after-write", "1ms");
         updates.catchUp().join();
-        await().until(() -> cache.getIfPresent("expired") == null);
+        soon().until(() -> cache.getIfPresent("expired") == null);
 
         // when the expiry grows
         Api.set("quarkus.cache.caffeine.prices.expire-after-write", "1h");
@@ -79,11 +79,11 @@ class CachesTest {
         List.of("a", "b", "c", "d").forEach(quotes::price);
 
         assertThat(Api.set("quarkus.cache.caffeine.\"prices\".maximum-size", "2")).isEqualTo("live");
-        await().until(() -> prices.as(CaffeineCache.class).keySet().size() == 2);
+        soon().until(() -> prices.as(CaffeineCache.class).keySet().size() == 2);
 
         // and the defaults for all caches count too
         assertThat(Api.set("quarkus.cache.caffeine.expire-after-access", "1ms")).isEqualTo("live");
-        await().until(
+        soon().until(
                 () -> Stream.of("a", "b", "c", "d").allMatch(it -> prices.as(CaffeineCache.class).getIfPresent(it) == null));
         assertThat(Api.restartPending()).noneMatch(it -> it.contains("cache"));
     }

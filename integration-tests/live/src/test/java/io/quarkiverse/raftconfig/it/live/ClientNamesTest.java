@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.it.live;
 
+import static io.quarkiverse.raftconfig.it.live.Api.soon;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -114,7 +114,7 @@ class ClientNamesTest {
         Api.send("PUT", Api.pathOf("quarkus.rest-client.carrier.url") + "?trial=none&comment=test", "text/plain", address())
                 .expect(201);
 
-        await().ignoreExceptions().untilAsserted(() -> assertThat(carrier.price()).isEqualTo("/price null"));
+        soon().ignoreExceptions().untilAsserted(() -> assertThat(carrier.price()).isEqualTo("/price null"));
     }
 
     @Test
@@ -163,7 +163,7 @@ class ClientNamesTest {
     }
 
     private void awaitAnswer(String expected) {
-        await().pollInterval(Duration.ofMillis(20)).ignoreExceptions()
+        soon().pollInterval(Duration.ofMillis(20)).ignoreExceptions()
                 .untilAsserted(() -> assertThat(stock.level()).isEqualTo(expected));
     }
 

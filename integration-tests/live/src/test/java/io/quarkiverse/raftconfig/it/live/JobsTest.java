@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.it.live;
 
+import static io.quarkiverse.raftconfig.it.live.Api.soon;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ class JobsTest {
     @AfterEach
     void removeValues() {
         Api.removeAll("jobs.");
-        await().until(() -> Stream.of("report", "export", "tick", "abroad").map(scheduler::getScheduledJob)
+        soon().until(() -> Stream.of("report", "export", "tick", "abroad").map(scheduler::getScheduledJob)
                 .allMatch(Objects::isNull));
     }
 
@@ -53,7 +53,7 @@ class JobsTest {
         assertThat(Api.set("jobs.report", "1s")).isEqualTo("live");
         Api.set("jobs.failing", "1s");
 
-        await().until(() -> !successesOf("report").isEmpty() && !jobs.failures.isEmpty());
+        soon().until(() -> !successesOf("report").isEmpty() && !jobs.failures.isEmpty());
         assertThat(jobs.failures.element().getExecution().getTrigger().getId()).isEqualTo(1 + failing);
         assertThat(jobs.failures.element().getException()).hasMessageContaining("as the test wants");
         assertThat(jobs.ranOnEventLoop).isTrue();
@@ -67,10 +67,10 @@ class JobsTest {
         scheduler.pause("report");
 
         Api.set("jobs.report", "off");
-        await().until(() -> scheduler.getScheduledJob("report") == null);
+        soon().until(() -> scheduler.getScheduledJob("report") == null);
         change("report", "2h");
 
-        await().until(() -> scheduler.isPaused("report"));
+        soon().until(() -> scheduler.isPaused("report"));
         scheduler.resume("report");
         change("report", "3h");
         assertThat(scheduler.isPaused("report")).isFalse();
@@ -81,27 +81,27 @@ class JobsTest {
         change("tick", "0 0 12 * * ?");
         scheduler.pause("tick");
         Trigger changed = change("tick", "* * * * * ?");
-        await().until(() -> scheduler.isPaused("tick"));
+        soon().until(() -> scheduler.isPaused("tick"));
 
         scheduler.resume("tick");
 
         assertThat(changed.getNextFireTime()).isBeforeOrEqualTo(Instant.now().plusSeconds(1));
-        await().until(() -> jobs.successes.stream().anyMatch(it -> changed.equals(it.getExecution().getTrigger())));
+        soon().until(() -> jobs.successes.stream().anyMatch(it -> changed.equals(it.getExecution().getTrigger())));
     }
 
     @Test
     void aRunInProgressStillPreventsTheNextOneAfterAChange() {
         change("export", "1s");
-        await().until(() -> runsOf("export") == 1);
+        soon().until(() -> runsOf("export") == 1);
         try {
             Trigger changed = change("export", "2s");
 
-            await().until(() -> jobs.skips.stream().anyMatch(it -> changed.equals(it.getExecution().getTrigger())));
+            soon().until(() -> jobs.skips.stream().anyMatch(it -> changed.equals(it.getExecution().getTrigger())));
             assertThat(runsOf("export")).isOne();
         } finally {
             jobs.endsOfExports.release(1000);
         }
-        await().until(() -> runsOf("export") > 1);
+        soon().until(() -> runsOf("export") > 1);
     }
 
     @ParameterizedTest
@@ -111,11 +111,11 @@ class JobsTest {
         jobs.successes.clear();
         List<String> crons = List.of("*/" + seconds + " * * * * ?", "0/" + seconds + " * * * * ?");
         change("tick", crons.get(0));
-        await().until(() -> !successesOf("tick").isEmpty());
+        soon().until(() -> !successesOf("tick").isEmpty());
         Instant first = successesOf("tick").get(0);
 
         AtomicInteger changes = new AtomicInteger();
-        await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(5)).until(() -> {
+        soon().pollInterval(Duration.ofMillis(5)).until(() -> {
             Api.set("jobs.tick", crons.get(changes.incrementAndGet() % 2));
             return successesOf("tick").size() > 3;
         });
@@ -125,7 +125,7 @@ class JobsTest {
         List<Instant> expected = successesOf("control").stream()
                 .filter(it -> it.getEpochSecond() % seconds == 0 && it.isAfter(first) && it.isBefore(last)).toList();
         // An earlier run may end after a later one.
-        await().untilAsserted(() -> assertThat(successesOf("tick")).doesNotHaveDuplicates().containsAll(expected));
+        soon().untilAsserted(() -> assertThat(successesOf("tick")).doesNotHaveDuplicates().containsAll(expected));
     }
 
     @Test
@@ -136,7 +136,7 @@ class JobsTest {
 
         assertThat(Api.set("jobs.zone", "UTC")).isEqualTo("live");
 
-        await().until(() -> scheduler.getScheduledJob("tick").getNextFireTime().atZone(ZoneId.of("UTC")).toLocalTime(),
+        soon().until(() -> scheduler.getScheduledJob("tick").getNextFireTime().atZone(ZoneId.of("UTC")).toLocalTime(),
                 LocalTime.NOON::equals);
         assertThat(late.getNextFireTime()).isAfter(Instant.now().plus(Duration.ofMinutes(30)));
         assertThat(successesOf("late")).isEmpty();
@@ -177,7 +177,7 @@ class JobsTest {
     @Test
     void aTriggerKeepsItsMethodAndItsPreviousRunAndKnowsItsNextOne() {
         Trigger declared = scheduler.getScheduledJob("hourly");
-        Instant run = await().until(declared::getPreviousFireTime, Objects::nonNull);
+        Instant run = soon().until(declared::getPreviousFireTime, Objects::nonNull);
 
         Trigger changed = change("hourly", "2h");
 
@@ -213,7 +213,7 @@ class JobsTest {
 
         Api.removeAll("jobs.monthly");
 
-        await().until(() -> scheduler.getScheduledJob("monthly").toString().contains("31W"));
+        soon().until(() -> scheduler.getScheduledJob("monthly").toString().contains("31W"));
     }
 
     @ParameterizedTest
@@ -226,7 +226,7 @@ class JobsTest {
     private Trigger change(String identity, String schedule) {
         Trigger before = scheduler.getScheduledJob(identity);
         Api.set("jobs." + identity, schedule);
-        return await().until(() -> scheduler.getScheduledJob(identity), it -> !it.equals(before));
+        return soon().until(() -> scheduler.getScheduledJob(identity), it -> !it.equals(before));
     }
 
     private long runsOf(String identity) {

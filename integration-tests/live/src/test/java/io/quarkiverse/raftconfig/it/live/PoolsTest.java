@@ -1,8 +1,8 @@
 package io.quarkiverse.raftconfig.it.live;
 
+import static io.quarkiverse.raftconfig.it.live.Api.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -31,28 +31,28 @@ class PoolsTest {
     @AfterEach
     void removeValues() {
         Api.removeAll("datasource", "archive");
-        await().until(() -> limits(orders).maxSize() == 4 && limits(archive).maxSize() == 3);
+        soon().until(() -> limits(orders).maxSize() == 4 && limits(archive).maxSize() == 3);
     }
 
     @Test
     void aPoolGivesOutAsManyConnectionsAsIsStored() throws SQLException {
         assertThat(Api.set("quarkus.datasource.jdbc.acquisition-timeout", "50ms")).isEqualTo("live");
         assertThat(Api.set("quarkus.datasource.jdbc.max-size", "1")).isEqualTo("live");
-        await().until(() -> limits(orders).maxSize() == 1);
+        soon().until(() -> limits(orders).maxSize() == 1);
         // Connections above the maximum are closed when they return.
-        await().ignoreExceptionsInstanceOf(SQLException.class).until(() -> {
+        soon().ignoreExceptionsInstanceOf(SQLException.class).until(() -> {
             try (Connection connection = orders.getConnection()) {
                 return sessions(connection) == 1;
             }
         });
 
-        try (Connection first = await().ignoreExceptions().until(orders::getConnection, it -> true)) {
+        try (Connection first = soon().ignoreExceptions().until(orders::getConnection, it -> true)) {
             // then a second caller times out
             assertThatThrownBy(orders::getConnection).isInstanceOf(SQLException.class);
 
             // until the pool may grow
             Api.set("quarkus.datasource.jdbc.max-size", "2");
-            await().ignoreExceptionsInstanceOf(SQLException.class).untilAsserted(() -> orders.getConnection().close());
+            soon().ignoreExceptionsInstanceOf(SQLException.class).untilAsserted(() -> orders.getConnection().close());
             assertThat(first.isValid(1)).isTrue();
         }
         assertThat(limits(archive).maxSize()).isEqualTo(3);
@@ -63,11 +63,11 @@ class PoolsTest {
     void aPoolOpensItsNewMinimumAndClosesConnectionsAboveItsNewMaximumWhenTheyReturn() throws SQLException {
         try (Connection held = orders.getConnection()) {
             Api.set("quarkus.datasource.jdbc.min-size", "4");
-            await().until(() -> sessions(held) == 4);
+            soon().until(() -> sessions(held) == 4);
 
             Api.set("quarkus.datasource.jdbc.min-size", "0");
             Api.set("quarkus.datasource.jdbc.max-size", "2");
-            await().until(() -> {
+            soon().until(() -> {
                 orders.getConnection().close();
                 return sessions(held) == 2;
             });
@@ -77,10 +77,10 @@ class PoolsTest {
     @Test
     void aNamedPoolFollowsItsOwnNameAndThatOfAnExpression() {
         assertThat(Api.set("archive.connections", "7")).isEqualTo("live");
-        await().until(() -> limits(archive).maxSize() == 7);
+        soon().until(() -> limits(archive).maxSize() == 7);
 
         assertThat(Api.set("quarkus.datasource.\"archive\".jdbc.min-size", "2")).isEqualTo("live");
-        await().until(() -> limits(archive).minSize() == 2);
+        soon().until(() -> limits(archive).minSize() == 2);
 
         assertThat(Api.restartPending()).noneMatch(it -> it.contains("archive"));
     }

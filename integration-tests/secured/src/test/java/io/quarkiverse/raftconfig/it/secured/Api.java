@@ -74,7 +74,7 @@ final class Api {
         String method = call.substring(0, call.indexOf(' '));
         HttpRequest.Builder request = HttpRequest.newBuilder(
                 URI.create("http://localhost:" + port() + path + call.substring(call.indexOf(' ') + 1)))
-                .timeout(Duration.ofSeconds(20))
+                .timeout(Duration.ofSeconds(60))
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         if (!authorization.isEmpty()) {
             request.header("Authorization", authorization);

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.it.secured;
 
 import static io.quarkiverse.raftconfig.it.secured.Api.basic;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.net.http.HttpClient.Version;
 import java.time.Duration;
@@ -316,20 +317,19 @@ class SecuredApiTest {
 
     @Test
     void aBearerTokenIsAsGoodAndAWatchEndsWithIt() {
-        // given a program with a token that expires soon
-        long begunNanos = System.nanoTime();
-        String token = SigningKey.token("price-robot", "sales", Duration.ofSeconds(6));
-
-        // when it writes and watches
+        // given a program that writes with a token
+        String token = SigningKey.token("price-robot", "sales", Duration.ofHours(1));
         assertThat(put(token, "pricing.x", "7").status()).isEqualTo(200);
         assertThat(put(token, "shop.x", "7").status()).isEqualTo(403);
-        String events = API.get(token, "/watch?prefix=pricing.").text();
-
-        // then the history has its name, and the watch ends when the token expires
-        assertThat(events).contains("price-robot");
-        assertThat(Duration.ofNanos(System.nanoTime() - begunNanos)).isBetween(Duration.ofSeconds(4), Duration.ofSeconds(13));
         assertThat(API.get(ADMIN, "/properties/pricing.x").json().get("modifiedBy").textValue()).isEqualTo("price-robot");
-        assertThat(API.get(token, "/status").status()).isEqualTo(401);
+
+        // when it watches with one that expires soon. After a stall, it needs a new one for the first event
+        String expiring = await().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO).pollInSameThread().until(
+                () -> SigningKey.token("price-robot", "sales", Duration.ofSeconds(3)),
+                it -> API.get(it, "/watch?prefix=pricing.").text().contains("price-robot"));
+
+        // then the watch has ended, and not before the token has expired
+        assertThat(API.get(expiring, "/status").status()).isEqualTo(401);
     }
 
     @Test

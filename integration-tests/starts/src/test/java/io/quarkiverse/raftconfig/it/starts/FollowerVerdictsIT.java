@@ -100,6 +100,6 @@ class FollowerVerdictsIT {
 
     private Started orders(int port) throws IOException {
         return Started.withSettings(Map.of(SETTING + "application", "orders", SETTING + "peer.secret", secret,
-                SETTING + "follow", "127.0.0.1:" + port, SETTING + "startup.timeout", "2m"));
+                SETTING + "follow", "127.0.0.1:" + port));
     }
 }

@@ -42,6 +42,7 @@ class RealStartsIT {
 
     private static final long SEED = Long.getLong("starts.seed", 1);
     private static final String API = "/raft-config/v1";
+    private static final String WRITE = API + "/properties?timeout=60s";
 
     private static Started store;
     private static Map<String, String> deployed = Map.of();
@@ -112,7 +113,7 @@ class RealStartsIT {
     @CsvSource({ "former.rate, live", "tried.soil, live", "CircuitBreaker/delay, restart" })
     void whatAListedPropertyIsReadByNeedsItsTrial(String name, String effect) throws Exception {
         JsonNode change = dryRun(Map.of(name, "5")).path("changes").path(0);
-        HttpResponse<String> untried = store.send("PATCH", API + "/properties", Map.of(name, "5"));
+        HttpResponse<String> untried = store.send("PATCH", WRITE, Map.of(name, "5"));
 
         assertThat(change.path("effect").asText()).isEqualTo(effect);
         assertThat(untried.statusCode()).isEqualTo(422);
@@ -159,7 +160,7 @@ class RealStartsIT {
     }
 
     private static JsonNode dryRun(Map<String, String> values) throws Exception {
-        HttpResponse<String> response = store.send("PATCH", API + "/properties?dryRun=true", values);
+        HttpResponse<String> response = store.send("PATCH", WRITE + "&dryRun=true", values);
         assertThat(response.statusCode()).as("%s: %s", values, response.body()).isIn(200, 422);
         return Started.JSON.readTree(response.body());
     }
@@ -248,10 +249,10 @@ class RealStartsIT {
 
     /** Live values follow a moment later, so a second write shows when they have. */
     private static Map<String, String> afterWriting(Map<String, @Nullable String> changes) throws Exception {
-        HttpResponse<String> written = store.send("PATCH", API + "/properties", changes);
+        HttpResponse<String> written = store.send("PATCH", WRITE, changes);
         assertThat(written.statusCode()).as(written.body()).isEqualTo(200);
         String next = String.valueOf(++barrier);
-        store.send("PATCH", API + "/properties", Map.of("barrier", next));
+        store.send("PATCH", WRITE, Map.of("barrier", next));
         await().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO).until(store::observations,
                 it -> it != null && next.equals(it.get("barrier")));
         return Objects.requireNonNull(store.observations());

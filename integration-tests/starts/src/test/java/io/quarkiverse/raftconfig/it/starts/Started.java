@@ -52,7 +52,9 @@ final class Started implements AutoCloseable {
         log = own.resolve("log");
         List<String> command = new ArrayList<>(program);
         command.addAll(1, List.of("-Xmx256m", "-Djdk.net.hosts.file=" + Files.writeString(own.resolve("hosts"), HOSTS),
-                "-Dquarkus.http.port=0", "-Dquarkus.raft-config.data-dir=" + own.resolve("data"),
+                "-Draft-config.test.time-factor=10", "-Dquarkus.raft-config.election-timeout=1m",
+                "-Dquarkus.raft-config.startup.timeout=2m", "-Dquarkus.http.port=0",
+                "-Dquarkus.raft-config.data-dir=" + own.resolve("data"),
                 "-Dquarkus.config.locations=" + own.resolve("written.properties").toUri()));
         process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }

@@ -253,7 +253,7 @@ class ClientsTest {
         answer.end("paid");
         events.end("data: 1.08\n\n");
         assertThat(call.join()).isEqualTo("paid");
-        rates.awaitCompletion().assertItems("1.08");
+        rates.awaitCompletion(ONE_MINUTE).assertItems("1.08");
         await().atMost(ONE_MINUTE).until(() -> {
             skipSeconds(10);
             return server.connections() == 0;

@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.it.live.beans;
 
+import static io.quarkiverse.raftconfig.it.live.Api.soon;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import javax.sql.DataSource;
 
@@ -48,7 +48,7 @@ class LibrariesTest {
     void anOrdinaryServiceFollows() {
         assertThat(Api.set("libraries.ordinary", "new")).isEqualTo("live");
 
-        await().until(() -> ordinary.word().equals("new"));
+        soon().until(() -> ordinary.word().equals("new"));
         assertThat(Api.restartPending()).doesNotContain("libraries.ordinary");
     }
 
@@ -68,7 +68,7 @@ class LibrariesTest {
 
         Api.set("libraries.scoped", "new");
 
-        await().until(() -> scoped.word().equals("new"));
+        soon().until(() -> scoped.word().equals("new"));
         assertThat(Api.restartPending()).contains("libraries.scoped");
     }
 

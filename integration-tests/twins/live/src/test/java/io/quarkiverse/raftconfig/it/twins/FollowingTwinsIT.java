@@ -34,8 +34,8 @@ class FollowingTwinsIT {
 
     private static final String SETTING = "quarkus.raft-config.";
     private static final String SECRET = UUID.randomUUID().toString();
-    private static final String DRY_RUN = "dryRun=true&timeout=30s";
-    private static final String APPLIED = "await=applied&timeout=30s";
+    private static final String DRY_RUN = "dryRun=true";
+    private static final String APPLIED = "await=applied";
     private static final int ROUND_OF_REMOVALS = 3;
 
     private static int port;
@@ -65,7 +65,7 @@ class FollowingTwinsIT {
     void eachChangeHasTheResponseAndTheConsequencesThatItHasOnAMember(String application) throws Exception {
         try (Twin member = Twin.live(application, Map.of());
                 Twin follower = Twin.live(application, Map.of(SETTING + "application", application, SETTING + "peer.secret",
-                        SECRET, SETTING + "follow", "127.0.0.1:" + port, SETTING + "startup.timeout", "3m"))) {
+                        SECRET, SETTING + "follow", "127.0.0.1:" + port))) {
             // given all beans but the late ones
             assertThat(follower.state()).isEqualTo(member.state());
             assertThat(follower.earlyBehavior()).isEqualTo(member.earlyBehavior());

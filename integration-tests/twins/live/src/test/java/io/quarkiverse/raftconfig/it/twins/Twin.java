@@ -33,6 +33,10 @@ final class Twin implements AutoCloseable {
     private static final Path MODULE = Path.of("").toAbsolutePath();
     private static final Path TARGET = Path.of(System.getProperty("twins.target", "target")).toAbsolutePath();
     private static final String API = "/raft-config/v1";
+    /** After a stall, the node would step down, and Vert.x would log an exception about a blocked thread. */
+    private static final Map<String, String> LONG_LIMITS = Map.of("quarkus.raft-config.election-timeout", "1m",
+            "quarkus.raft-config.startup.timeout", "3m", "quarkus.raft-config.shutdown.timeout", "1m",
+            "quarkus.vertx.max-event-loop-execute-time", "1m");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -50,6 +54,7 @@ final class Twin implements AutoCloseable {
         // With a random port, the beans that follow would not be created at the start, as they are in production.
         this.port = Ports.free();
         Properties properties = new Properties();
+        properties.putAll(LONG_LIMITS);
         properties.putAll(deployed);
         properties.putAll(Map.of("quarkus.http.port", "" + port, "server.port", "" + EchoServer.port(),
                 "quarkus.raft-config.data-dir", this.data.toString()));
@@ -59,7 +64,8 @@ final class Twin implements AutoCloseable {
         }
         this.process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
                 "-Xmn96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:-BytecodeVerificationRemote", "-jar", build.resolve("quarkus-run.jar").toString())
+                "-XX:-BytecodeVerificationRemote", "-Draft-config.test.time-factor=10", "-jar",
+                build.resolve("quarkus-run.jar").toString())
                 .directory(own.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
 
@@ -96,7 +102,7 @@ final class Twin implements AutoCloseable {
 
     /** @param value null removes the property */
     JsonNode write(String name, @Nullable String value, String parameters) throws Exception {
-        HttpRequest.Builder request = request(API + "/properties/" + name + "?" + parameters);
+        HttpRequest.Builder request = request(API + "/properties/" + name + "?timeout=60s&" + parameters);
         return send(value == null ? request.DELETE()
                 : request.header("Content-Type", "text/plain").PUT(HttpRequest.BodyPublishers.ofString(value)));
     }
