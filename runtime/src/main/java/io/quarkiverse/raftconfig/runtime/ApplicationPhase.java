@@ -62,13 +62,13 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
         Schema schema = sourcePhase.schema();
         SmallRyeConfig config = configPhase.config();
         NameRules names = sourcePhase.node().nameRules();
-        SeenReads seen = sourcePhase.reads().reads();
+        SeenReads seen = sourcePhase.reads();
         Dependents dependents = new Dependents(schema, config, sourcePhase.source(), seen, ApplicationPhase::extensions);
         Readers readers = new Readers(schema, seen, dependents, configPhase.parts(),
                 new Readers.Start(sourcePhase.attempt().first().hypothetical(), sourcePhase.earlyClasses(),
                         config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames()));
         PropertyUses uses = new PropertyUses(schema, seen, dependents, readers, names, configPhase.profiles());
-        HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, sourcePhase.source(), sourcePhase.reads(),
+        HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, sourcePhase.source(), seen,
                 sourcePhase.recipe(),
                 configPhase.classes());
         OldValues oldValues = new OldValues(schema, dependents, readers, seen, hypothetical, sourcePhase.values().state());
@@ -130,9 +130,9 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
     Instances condition() {
         EmbeddedNode node = sourcePhase().node();
         Map<FailedPlace, List<String>> failed = new HashMap<>();
-        parts().rejections().forEach(stale -> failed
-                .computeIfAbsent(new FailedPlace(stale.place(), stale.reason()), place -> new ArrayList<>())
-                .addAll(stale.names()));
+        parts().rejections().forEach(rejection -> failed
+                .computeIfAbsent(new FailedPlace(rejection.place(), rejection.reason()), place -> new ArrayList<>())
+                .addAll(rejection.names()));
         StartupValues values = sourcePhase().values();
         return Instances.one(node.id(), node.node().state().revision(), oldValues.find(name -> true).keySet(), failed.keySet())
                 .with(failed, values.areAll() ? Map.of() : Map.of(node.id(), values.setting()));
@@ -147,7 +147,7 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
     /** What beans and settings need to follow changes. */
     LiveConfig forBeans() {
         return new LiveConfig(sourcePhase().source(), sourcePhase().values().state(), configPhase.liveValues(),
-                sourcePhase().schema(), sourcePhase().reads().reads(), readers, held,
+                sourcePhase().schema(), sourcePhase().reads(), readers, held,
                 configPhase.classes());
     }
 

@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import io.quarkiverse.raftconfig.runtime.source.NamesInterceptor;
-import io.quarkiverse.raftconfig.runtime.source.ReadsInterceptor;
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.quarkus.runtime.configuration.ConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
@@ -11,7 +11,7 @@ public final class RaftConfigBuilder implements ConfigBuilder {
     public SmallRyeConfigBuilder configBuilder(SmallRyeConfigBuilder builder) {
         ToolCommand.runIfGiven();
         SecuritySettingsInterceptor security = new SecuritySettingsInterceptor();
-        ReadsInterceptor reads = new ReadsInterceptor();
+        SeenReads reads = new SeenReads();
         NamesInterceptor names = new NamesInterceptor();
         return builder.withInterceptors(security, reads, names)
                 .withSources(new RaftConfigSourceFactory(security, reads, names, builder));

@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
 import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.runtime.source.NamesInterceptor;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.ReadsInterceptor;
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.quarkus.runtime.ApplicationLifecycleManager;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigSourceContext;
@@ -35,12 +35,12 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
     public static final String INTEGRATION_TEST = "raft-config.integration-test";
 
     private final SecuritySettingsInterceptor security;
-    private final ReadsInterceptor reads;
+    private final SeenReads reads;
     private final NamesInterceptor listing;
     private final SmallRyeConfigBuilder builder;
 
     /** @param builder of the application's configuration, with these interceptors */
-    RaftConfigSourceFactory(SecuritySettingsInterceptor security, ReadsInterceptor reads, NamesInterceptor listing,
+    RaftConfigSourceFactory(SecuritySettingsInterceptor security, SeenReads reads, NamesInterceptor listing,
             SmallRyeConfigBuilder builder) {
         this.security = security;
         this.reads = reads;

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.runtime.source.Forms;
 import io.quarkiverse.raftconfig.runtime.source.OwnProperties;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.ReadsInterceptor;
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InjectableBean;
@@ -32,7 +32,7 @@ import io.quarkus.arc.InjectableBean;
  * @param values what the application sees of that
  * @param earlyClasses the classes of the beans that exist already, such as the filters of Quarkus REST
  */
-record SourcePhase(EmbeddedNode node, Schema schema, ConfigRecipe recipe, ReadsInterceptor reads, ShownState view,
+record SourcePhase(EmbeddedNode node, Schema schema, ConfigRecipe recipe, SeenReads reads, ShownState view,
         StartupValues values, RaftConfigSource source, StartAttempt attempt, Set<String> earlyClasses) implements StartPhase {
 
     /**
@@ -41,7 +41,7 @@ record SourcePhase(EmbeddedNode node, Schema schema, ConfigRecipe recipe, ReadsI
      * @param expressions whether the application's configuration expands expressions
      * @throws ConfigurationException if {@code startup.values} names a revision that this node does not have
      */
-    static SourcePhase of(EmbeddedNode node, Schema schema, ConfigRecipe recipe, ReadsInterceptor reads, List<String> profiles,
+    static SourcePhase of(EmbeddedNode node, Schema schema, ConfigRecipe recipe, SeenReads reads, List<String> profiles,
             Predicate<String> unlistedNames, boolean expressions) {
         RaftConfigSettings settings = node.settings().mapping();
         ShownState view = new ShownState(node.node(), node.encryption(), node::onNotifier);

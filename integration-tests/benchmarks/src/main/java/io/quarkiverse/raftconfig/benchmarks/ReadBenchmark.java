@@ -34,7 +34,7 @@ import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.runtime.source.Forms;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.ReadsInterceptor;
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -98,12 +98,12 @@ public class ReadBenchmark {
         Supplier<SeenState> seen = () -> clear.of(state.published()).seen();
         RaftConfigSource source = new RaftConfigSource(seen, NameRules.DEFAULTS::isProtected, name -> false,
                 new Forms(name -> false, name -> false, name -> false), 270, true, Runnable::run);
-        ReadsInterceptor reads = new ReadsInterceptor();
+        SeenReads reads = new SeenReads();
         if (place.withSource) {
             builder.withSources(source).withInterceptors(reads);
         }
         config = builder.build();
-        reads.reads().startHasEnded(() -> {
+        reads.startHasEnded(() -> {
         });
         ConfigProviderResolver.instance().registerConfig(config, Thread.currentThread().getContextClassLoader());
         var injectionPoint = new Injected(name);

@@ -70,7 +70,7 @@ import io.quarkiverse.raftconfig.runtime.source.Forms;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.ReadsInterceptor;
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
 import io.quarkiverse.raftconfig.writes.DuePlans;
@@ -125,21 +125,21 @@ public final class WiredNode {
         Forms forms = new Forms(schema::isMap, schema::isMappedMap, schema::isSingle);
         RaftConfigSource source = new RaftConfigSource(shown::now, names::isProtected, name -> false, forms, 270, true,
                 loop::execute);
-        ReadsInterceptor reads = new ReadsInterceptor();
+        SeenReads reads = new SeenReads();
         config = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile(PROFILE + "," + deployment.name())
                 .withSources(source)
                 .withInterceptors(reads).withDefaultValues(deployment.defaults()).build();
         ClassLoader application = getClass().getClassLoader();
         DeclaredValues values = new DeclaredValues(schema, config, ConfigRecipe.PLAIN, VALIDATOR, application);
-        Dependents dependents = new Dependents(schema, config, source, reads.reads(), List::of);
+        Dependents dependents = new Dependents(schema, config, source, reads, List::of);
         LiveParts parts = new LiveParts(shown::now, loop::execute,
                 new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY));
-        Readers readers = new Readers(schema, reads.reads(), dependents, parts,
+        Readers readers = new Readers(schema, reads, dependents, parts,
                 new Readers.Start(shown.now().hypothetical(), Set.of(), false));
-        PropertyUses uses = new PropertyUses(schema, reads.reads(), dependents, readers, names, profiles);
+        PropertyUses uses = new PropertyUses(schema, reads, dependents, readers, names, profiles);
         HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN,
                 application);
-        OldValues oldValues = new OldValues(schema, dependents, readers, reads.reads(), hypothetical, shown::now);
+        OldValues oldValues = new OldValues(schema, dependents, readers, reads, hypothetical, shown::now);
         uses.startHasEnded(loop::execute);
         NextStart start = new NextStart(schema, dependents, hypothetical, values, ConfigValidator.EMPTY);
         LocalChecks checks = new LocalChecks(schema, uses, values, start, profile -> true, true);

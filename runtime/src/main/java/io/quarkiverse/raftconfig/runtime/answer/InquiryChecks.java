@@ -118,14 +118,14 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
     }
 
     /** How the application uses each name now. */
-    SortedMap<String, Finding> findingsNow(List<RejectedValues> stale) {
+    SortedMap<String, Finding> findingsNow(List<RejectedValues> rejections) {
         SortedMap<String, Finding> findings = new TreeMap<>();
         HypotheticalState stored = usages.oldValues().after(List.of());
-        inquiry.names().filter(this::isActive).forEach(name -> findings.put(name, finding(name, stored, stale)));
+        inquiry.names().filter(this::isActive).forEach(name -> findings.put(name, finding(name, stored, rejections)));
         return findings;
     }
 
-    private Finding finding(String name, HypotheticalState stored, List<RejectedValues> stale) {
+    private Finding finding(String name, HypotheticalState stored, List<RejectedValues> rejections) {
         if (usages.names().isProtected(name)) {
             return new Finding(Usage.UNUSED, false, hasName ? PROTECTED : null, PROTECTED, false, List.of());
         }
@@ -136,7 +136,7 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
         boolean isRead = inquiry.topic() == Inquiry.Topic.USAGE && winner != null && winner.is(name)
                 && usages.shadows().reaches(inquiry.revision()) && !usages.shadows().isTried(name);
         List<FailedPlace> rejectedBy = !isRead ? List.of()
-                : stale.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
+                : rejections.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
                         .map(it -> new FailedPlace(it.place(), it.reason())).toList();
         String whyUnknown = hasName ? checks.values().problemsOfName(name).stream().findFirst().orElse(null) : null;
         return new Finding(usage, checks.needsRestart(name), whyUnknown, checks.whyUnused(name),

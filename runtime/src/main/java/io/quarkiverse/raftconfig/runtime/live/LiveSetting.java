@@ -25,12 +25,14 @@ public final class LiveSetting<T> {
 
     /**
      * @param owner that object, for people: {@code the cache prices}
+     * @param atStart what Quarkus has given to the object, which is left alone until the values differ; null if not known
      * @param reader reads the application's configuration, and changes nothing. It runs at the start, and after each change of
      *        what it has read
      * @param applier gets each result that differs from the last one. It must not block
      */
-    public LiveSetting(String owner, Supplier<T> reader, Consumer<T> applier) {
+    public LiveSetting(String owner, @Nullable T atStart, Supplier<T> reader, Consumer<T> applier) {
         this.owner = owner;
+        this.used = atStart;
         this.reader = reader;
         this.applier = applier;
     }

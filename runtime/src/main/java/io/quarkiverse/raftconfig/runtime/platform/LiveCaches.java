@@ -72,8 +72,8 @@ public class LiveCaches implements LiveExtension, ExtensionStart {
         LiveSetting<?> of(CaffeineCache cache, CaffeineCacheInfo started) {
             Optional<T> atStart = MapElement.of(PREFIX, cache.getName()).hasTwoForms(SETTINGS) ? read(cache.getName())
                     : Optional.ofNullable(getter.apply(started));
-            return new LiveSetting<Optional<T>>(name + " of " + owner(cache), () -> read(cache.getName()),
-                    new WhenChanged<>(atStart, limit -> setter.accept(cache, checked(limit.orElse(never)))));
+            return new LiveSetting<Optional<T>>(name + " of " + owner(cache), atStart, () -> read(cache.getName()),
+                    limit -> setter.accept(cache, checked(limit.orElse(never))));
         }
     }
 

@@ -75,7 +75,7 @@ public class LiveJobs implements LiveExtension {
                         () -> newInvoker(scheduler, method, schedule, maxDelay));
                 jobs.add(job);
                 String firstCron = valueIfAny(schedule.cron());
-                settings.add(new LiveSetting<>("the job " + identity, () -> times(schedule, firstCron), job::use));
+                settings.add(new LiveSetting<>("the job " + identity, null, () -> times(schedule, firstCron), job::use));
             }
         }
         return settings;

@@ -49,7 +49,7 @@ public class LivePools implements LiveExtension, ExtensionStart {
                     .getConfigMapping(DataSourcesJdbcRuntimeConfig.class).dataSources().get(name)).jdbc();
             Limits atStart = settings.hasTwoForms(SETTINGS) ? read()
                     : new Limits(started.minSize(), started.maxSize(), started.acquisitionTimeout().orElse(Duration.ZERO));
-            return new LiveSetting<>(owner, this::read, new WhenChanged<>(atStart, this::use));
+            return new LiveSetting<>(owner, atStart, this::read, this::use);
         }
 
         /** Quarkus has defaults for the sizes. Without a timeout, Agroal waits forever. */

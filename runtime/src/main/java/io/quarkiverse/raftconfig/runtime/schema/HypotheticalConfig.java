@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.runtime.source.OwnProperties;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.ReadsInterceptor;
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.quarkiverse.raftconfig.runtime.source.ResolvedSource;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.ConfigValue;
@@ -41,7 +41,7 @@ public final class HypotheticalConfig {
     private final Schema schema;
     private final SmallRyeConfig config;
     private final RaftConfigSource source;
-    private final ReadsInterceptor listing;
+    private final SeenReads listing;
     private final ConfigRecipe recipe;
     private final ClassLoader application;
     /** Defaults for one name, not for all elements of a map or list. */
@@ -49,7 +49,7 @@ public final class HypotheticalConfig {
     private volatile @Nullable NavigableSet<String> deployed;
 
     /** @param config of the application. It has {@code source} and {@code listing}, and was built by {@code recipe} */
-    public HypotheticalConfig(Schema schema, SmallRyeConfig config, RaftConfigSource source, ReadsInterceptor listing,
+    public HypotheticalConfig(Schema schema, SmallRyeConfig config, RaftConfigSource source, SeenReads listing,
             ConfigRecipe recipe, ClassLoader application) {
         this.schema = schema;
         this.config = config;

@@ -1,5 +1,9 @@
 package io.quarkiverse.raftconfig.runtime.source;
 
+import io.smallrye.config.ConfigSourceInterceptorContext;
+import io.smallrye.config.ConfigSourceInterceptor;
+import jakarta.annotation.Priority;
+import java.util.Iterator;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -18,10 +22,14 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.smallrye.config.ConfigValue;
 
 /**
- * The names that the application has asked its configuration for, also in vain, and how often since its start. It keeps no
- * values, and at most {@link #CHARACTERS_MAX} of names. Thread-safe.
+ * Records the names that the application has asked its configuration for, also in vain, and how often since its start. It
+ * keeps no values, and at most {@link #CHARACTERS_MAX} of names. Thread-safe.
+ * <p>
+ * It is the outermost interceptor. A config source sees only what the others make of a name: profiles, expressions and former
+ * names.
  */
-public final class SeenReads {
+@Priority(Integer.MAX_VALUE - 1)
+public final class SeenReads implements ConfigSourceInterceptor {
 
     /** Reads after the start are counted up to this. */
     public static final int MANY = 100;
@@ -40,6 +48,7 @@ public final class SeenReads {
     private final Queue<String> pending = new ConcurrentLinkedQueue<>();
     private final AtomicInteger characters = new AtomicInteger();
     private volatile boolean overflowed;
+    private volatile @Nullable ConfigSourceInterceptorContext otherInterceptors;
     /** Null during the start. */
     private volatile @Nullable Runnable onPending;
 
@@ -61,6 +70,27 @@ public final class SeenReads {
         } finally {
             OWN.set(outer);
         }
+    }
+
+    @Override
+    public @Nullable ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
+        ConfigValue value = context.proceed(name);
+        saw(name, value);
+        return value;
+    }
+
+    @Override
+    public Iterator<String> iterateNames(ConfigSourceInterceptorContext context) {
+        otherInterceptors = context;
+        return context.iterateNames();
+    }
+
+    /**
+     * The names that a start would list, with the state that this thread sees. The configuration itself can't do that without
+     * caching them for all threads. It must have listed its names once.
+     */
+    public Iterator<String> listNames() {
+        return Objects.requireNonNull(otherInterceptors).iterateNames();
     }
 
     /** Called for each read of the configuration. A name that is read often costs one lookup in a map. */

@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.runtime.source.Forms;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.ReadsInterceptor;
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -24,7 +24,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 /** A check that can't run is logged, and the other checks stay. In a native executable, a missing registration causes this. */
 class SkippedChecksTest {
     private final ClassLoader application = getClass().getClassLoader();
-    private final ReadsInterceptor reads = new ReadsInterceptor();
+    private final SeenReads reads = new SeenReads();
     private final RaftConfigSource source = new RaftConfigSource(ClearState.EMPTY::seen, name -> false, name -> false,
             new Forms(name -> false, name -> false, name -> false), 270, true, Runnable::run);
     private final SmallRyeConfig config = new SmallRyeConfigBuilder().withSources(source).withInterceptors(reads).build();
@@ -77,7 +77,7 @@ class SkippedChecksTest {
 
     private NextStart of(ExtensionStart... extensions) {
         Schema schema = Schema.of(application);
-        Dependents dependents = new Dependents(schema, config, source, reads.reads(), () -> List.of(extensions));
+        Dependents dependents = new Dependents(schema, config, source, reads, () -> List.of(extensions));
         return new NextStart(schema, dependents,
                 new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application),
                 new DeclaredValues(schema, config, ConfigRecipe.PLAIN,

@@ -21,12 +21,11 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 
 /** What the application reads is recorded within bounds, and decides the effect of a write. */
 class SeenReadsTest {
-    private final ReadsInterceptor interceptor = new ReadsInterceptor();
-    private final SeenReads seen = interceptor.reads();
+    private final SeenReads seen = new SeenReads();
     private final RaftConfigSource source = new RaftConfigSource(ClearState.EMPTY::seen, name -> false, name -> false,
             new Forms(name -> false, name -> false, name -> false), 270, true, Runnable::run);
     private final SmallRyeConfig config = new SmallRyeConfigBuilder().withProfile("test").withSources(source)
-            .withInterceptors(interceptor, new FallbackConfigSourceInterceptor(Map.of("rate.new", "former"))).build();
+            .withInterceptors(seen, new FallbackConfigSourceInterceptor(Map.of("rate.new", "former"))).build();
     private final NameRules names = new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of("rate.*"), List.of("rate.*"));
     private final Schema schema = Schema.of(getClass().getClassLoader());
     private final Dependents dependents = new Dependents(schema, config, source, seen, List::of);

@@ -27,7 +27,6 @@ import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
 import io.quarkiverse.raftconfig.runtime.source.Forms;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.ReadsInterceptor;
 import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -138,11 +137,10 @@ class ReadersTest {
 
         Application(boolean holdsNames, Declaration... declared) {
             Schema schema = SchemaText.read(SchemaText.write(List.of(), List.of(declared)));
-            ReadsInterceptor interceptor = new ReadsInterceptor();
-            SeenReads seen = interceptor.reads();
+            SeenReads seen = new SeenReads();
             RaftConfigSource source = new RaftConfigSource(ClearState.EMPTY::seen, name -> false, name -> false,
                     new Forms(name -> false, name -> false, name -> false), 270, true, Runnable::run);
-            config = new SmallRyeConfigBuilder().addDefaultInterceptors().withSources(source).withInterceptors(interceptor)
+            config = new SmallRyeConfigBuilder().addDefaultInterceptors().withSources(source).withInterceptors(seen)
                     .withDefaultValues(Map.of("banner", "${sign:none}", "quarkus.log.level", "${verbosity:INFO}")).build();
             Dependents dependents = new Dependents(schema, config, source, seen, List::of);
             readers = new Readers(schema, seen, dependents, new LiveParts(ClearState.EMPTY::seen, Runnable::run),
@@ -150,7 +148,7 @@ class ReadersTest {
             uses = new PropertyUses(schema, seen, dependents, readers,
                     new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of());
             oldValues = new OldValues(schema, dependents, readers, seen, new HypotheticalConfig(schema, config, source,
-                    interceptor, ConfigRecipe.PLAIN, getClass().getClassLoader()), ClearState.EMPTY::seen);
+                    seen, ConfigRecipe.PLAIN, getClass().getClassLoader()), ClearState.EMPTY::seen);
             uses.startHasEnded(Runnable::run);
         }
 

@@ -94,7 +94,7 @@ public final class EffectiveReads {
         state.table().page(request.prefix(), request.after(), request.limit() + 1).forEach(it -> properties.put(it.name(), it));
         SortedSet<String> all = others.names(request.prefix(), request.after());
         all.addAll(properties.keySet());
-        List<RejectedValues> stale = parts.rejections();
+        List<RejectedValues> rejections = parts.rejections();
         long bytes = 0;
         String last = "";
         for (String name : all) {
@@ -103,11 +103,11 @@ public final class EffectiveReads {
             }
             Property property = properties.get(name);
             if (property != null) {
-                stored.add(view(property, request.environment(), stale));
+                stored.add(view(property, request.environment(), rejections));
                 bytes += PublishedState.sizeBytes(property);
             } else {
                 ObjectNode other = others.view(name, request.environment());
-                addRejections(other, name, stale);
+                addRejections(other, name, rejections);
                 declared.add(other);
                 bytes += name.length() + other.path("value").asText().length();
             }
@@ -137,7 +137,7 @@ public final class EffectiveReads {
         return view;
     }
 
-    private ObjectNode view(Property property, boolean environment, List<RejectedValues> stale) {
+    private ObjectNode view(Property property, boolean environment, List<RejectedValues> rejections) {
         String name = property.name();
         Shadows.Winner winner = shadows.winner(property, Name.of(name).withoutProfile());
         boolean tried = shadows.isTried(name);
@@ -145,7 +145,7 @@ public final class EffectiveReads {
         ObjectNode view = EffectViews.add(Views.property(property, names), usages.of(name), uses.isOfInactiveProfile(name))
                 .put("effective", effective)
                 .put("protected", names.isProtected(name));
-        if (effective && addRejections(view, name, stale)) {
+        if (effective && addRejections(view, name, rejections)) {
             view.put("effective", false);
         }
         if (view.has("ignoredBy") && uses.effect(name) == Effect.UNUSED) {
@@ -166,8 +166,8 @@ public final class EffectiveReads {
     }
 
     /** Returns whether a place has rejected the present value of {@code name}. */
-    private static boolean addRejections(ObjectNode view, String name, List<RejectedValues> stale) {
-        stale.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
+    private static boolean addRejections(ObjectNode view, String name, List<RejectedValues> rejections) {
+        rejections.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
                 .forEach(it -> view.withArray("rejectedBy").addObject().put("place", it.place()).put("reason", it.reason()));
         return view.has("rejectedBy");
     }

@@ -118,7 +118,7 @@ public final class PropertyFiles {
 
     public Uni<ResponseBuilder> importFile(Call call) {
         MediaType type = MediaTypes.sent(call.headers(), MediaTypes.TEXT, MediaTypes.JSON, MediaTypes.YAML);
-        WriteRequest request = WriteRequest.of(call, WriteRequest.IMPORT);
+        WriteRequest request = WriteRequest.ofImport(call);
         request.rejectIfNoneMatch(call.checks());
         if (request.idempotencyKey() != null && request.matchesAnyRevision()) {
             // A repetition is recognized by its key and its revision.

@@ -43,7 +43,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
     /** The parameters of a write whose new values instances can try first. */
     static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "unknown", "trial" };
     /** Those of an import, which can also answer in plain text. */
-    public static final String[] IMPORT = { "dryRun", "await", "approval", "comment", "unknown", "trial", "text" };
+    private static final String[] IMPORT = { "dryRun", "await", "approval", "comment", "unknown", "trial", "text" };
     /** The parameters of a write that can also begin and end later. */
     static final String[] PLANNABLE = { "dryRun", "await", "approval", "comment", "unknown", "trial", "at" };
 
@@ -54,6 +54,10 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
     static WriteRequest rehearsal(TimeLimits limits) {
         return new WriteRequest(new Caller("", Rights.ALL, null), true, false, false, false, false, null,
                 new Timeout(limits.request(), System.nanoTime()), null, Schedule.NOW, null, false, null);
+    }
+
+    public static WriteRequest ofImport(Call call) {
+        return of(call, IMPORT);
     }
 
     /** @param parameters of the operation, besides {@code timeout}, {@code leaveOut}, {@code unjudged} and {@code until} */
