@@ -9,7 +9,7 @@
  * <li>{@code trial} is the algorithm that tries values before they are written;
  * <li>{@code ask} asks the applications on all nodes whether they can use new values.
  * </ul>
- * {@link io.quarkiverse.raftconfig.cluster.TimeLimits} says how long a node waits for others.
+ * {@link TimeLimits} says how long a node waits for others.
  * Only {@code disk} and {@code wire} touch files and sockets, so the same node runs in a process and in a simulation.
  */
 @NullMarked

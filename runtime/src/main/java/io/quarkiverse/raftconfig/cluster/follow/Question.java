@@ -32,8 +32,7 @@ public sealed interface Question {
 
     /**
      * What does this build say about values, or about its schema? Only asked if it was announced by {@link Frame.Builds}, so
-     * earlier versions never get
-     * this question.
+     * earlier versions never get this question.
      *
      * @param values as {@link Inquiry#values}
      * @param inquiry null if a node of an earlier version has sent the question or passed it on

@@ -1,8 +1,6 @@
 /**
- * The host of the algorithm: {@link io.quarkiverse.raftconfig.cluster.node.RaftNode} runs the core on one thread and carries
- * out its
- * effects through the {@code ports}. Nothing here knows MapDB, Vert.x or Quarkus, so the same node runs in a process and in a
- * simulation.
+ * The host of the algorithm: {@link RaftNode} runs the core on one thread and carries out its effects through the
+ * {@code ports}. Nothing here knows MapDB, Vert.x or Quarkus, so the same node runs in a process and in a simulation.
  * <ul>
  * <li>{@code host} feeds the core, writes to the disk, and applies what is committed;
  * <li>{@code request} brings requests to the leader, and answers them there;

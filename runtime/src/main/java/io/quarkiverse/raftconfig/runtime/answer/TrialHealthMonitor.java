@@ -25,9 +25,8 @@ import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkus.arc.Arc;
 
 /**
- * During a trial, finds out from inside whether the application is healthy. It has a thread of its own, which exists only then:
- * an
- * application that hangs may have no other one left.
+ * During a trial, finds out from inside whether the application is healthy. It has a thread of its own, which exists only
+ * then: an application that hangs may have no other one left.
  */
 public final class TrialHealthMonitor {
     private static final long THREAD_SECONDS = 10;

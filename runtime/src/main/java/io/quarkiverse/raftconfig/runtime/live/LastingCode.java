@@ -26,8 +26,7 @@ import io.quarkus.runtime.Application;
 
 /**
  * Watches code whose results last until a restart: the start of the application, and the code with {@link MayCopy}. Such code
- * may
- * keep what it gets from a live mapping or bean, so each of its calls becomes a {@link Copy}. Thread-safe.
+ * may keep what it gets from a live mapping or bean, so each of its calls becomes a {@link Copy}. Thread-safe.
  * <p>
  * The build knows which code that is, which classes belong to the application, and which names each method of a mapping
  * returns.

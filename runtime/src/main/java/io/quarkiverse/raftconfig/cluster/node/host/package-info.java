@@ -1,7 +1,5 @@
 /**
- * Hosts the core: start reading at {@link io.quarkiverse.raftconfig.cluster.node.host.CoreHost#feed}. Everything here lives on
- * the
- * loop, unless it says otherwise.
+ * Hosts the core: start reading at {@link CoreHost#feed}. Everything here lives on the loop, unless it says otherwise.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.cluster.node.host;

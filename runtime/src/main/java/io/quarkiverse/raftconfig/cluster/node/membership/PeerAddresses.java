@@ -108,8 +108,7 @@ final class PeerAddresses extends NodePart {
     /**
      * Logs a warning if the settings list nodes that are not members. This is no error, because the list need not be updated
      * after each change, and nodes that were removed because they were gone are added again. But perhaps a new cluster was to
-     * be founded,
-     * and the data directory has the data of another one.
+     * be founded, and the data directory has the data of another one.
      */
     void warnOfStrangers(Membership stored) {
         SortedSet<NodeId> strangers = new TreeSet<>(settings.members().keySet());

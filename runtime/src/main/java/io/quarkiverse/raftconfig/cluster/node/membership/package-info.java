@@ -1,6 +1,5 @@
 /**
- * The members of the cluster: {@link io.quarkiverse.raftconfig.cluster.node.membership.FoundingHost} founds a cluster, and
- * {@link io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership} does the rest.
+ * The members of the cluster: {@link FoundingHost} founds a cluster, and {@link NodeMembership} does the rest.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.cluster.node.membership;

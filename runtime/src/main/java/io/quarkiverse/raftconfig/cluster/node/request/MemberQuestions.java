@@ -49,8 +49,7 @@ public final class MemberQuestions extends NodePart {
 
     /**
      * Asks each member once, and it answers when it shows {@code revision} and its application has the new values. Waits for
-     * all
-     * members that are connected.
+     * all members that are connected.
      *
      * @param deadlineMillis on the clock of {@link Loop#nowMillis}
      * @return for each member that has answered by then, what its application has rejected

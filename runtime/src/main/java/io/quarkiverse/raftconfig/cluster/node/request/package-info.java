@@ -1,6 +1,6 @@
 /**
  * Requests on their way to the leader, and at the leader: start reading at
- * {@link io.quarkiverse.raftconfig.cluster.node.request.NodeRequests}.
+ * {@link NodeRequests}.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.cluster.node.request;
