@@ -90,7 +90,6 @@
         <install-plugin.version>3.1.4</install-plugin.version>
         <deploy-plugin.version>3.1.4</deploy-plugin.version>
         <site-plugin.version>3.21.0</site-plugin.version>
-        <shade-plugin.version>3.6.0</shade-plugin.version>
         <enforcer-plugin.version>3.6.1</enforcer-plugin.version>
         <dependency-plugin.version>3.8.1</dependency-plugin.version>
         <toolchains-plugin.version>3.2.0</toolchains-plugin.version>
@@ -99,7 +98,6 @@
         <gpg-plugin.version>3.2.8</gpg-plugin.version>
         <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
         <build-helper-plugin.version>3.6.2</build-helper-plugin.version>
-        <exec-plugin.version>3.5.1</exec-plugin.version>
         <pitest.version>1.30.2</pitest.version>
         <pitest-junit5.version>1.2.3</pitest-junit5.version>
         <jacoco.version>0.8.15</jacoco.version>
@@ -121,6 +119,10 @@
         <excludedGroups>thorough</excludedGroups>
         <!-- Skips the packaging of the applications that only those tests start. -->
         <skipThorough>true</skipThorough>
+        <!-- An application sets these: whether it is packaged, whether -Dnative builds target/NAME-runner, and that name. -->
+        <skipPackaging>false</skipPackaging>
+        <skipExecutable>true</skipExecutable>
+        <executable.name>${project.build.finalName}</executable.name>
         <!-- A newer JDK may warn of more. -->
         <warnings.fail>false</warnings.fail>
     </properties>
@@ -255,6 +257,19 @@
         </dependencies>
     </dependencyManagement>
 
+    <dependencies>
+        <dependency>
+            <groupId>org.junit.jupiter</groupId>
+            <artifactId>junit-jupiter</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.assertj</groupId>
+            <artifactId>assertj-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+
     <build>
         <resources>
             <resource>
@@ -364,29 +379,12 @@
                     <version>${site-plugin.version}</version>
                 </plugin>
                 <plugin>
-                    <artifactId>maven-shade-plugin</artifactId>
-                    <version>${shade-plugin.version}</version>
-                </plugin>
-                <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
                     <version>${dependency-plugin.version}</version>
                 </plugin>
                 <plugin>
-                    <artifactId>maven-source-plugin</artifactId>
-                    <version>${source-plugin.version}</version>
-                </plugin>
-                <plugin>
                     <artifactId>maven-toolchains-plugin</artifactId>
                     <version>${toolchains-plugin.version}</version>
-                </plugin>
-                <plugin>
-                    <artifactId>maven-javadoc-plugin</artifactId>
-                    <version>${javadoc-plugin.version}</version>
-                </plugin>
-                <plugin>
-                    <groupId>org.codehaus.mojo</groupId>
-                    <artifactId>exec-maven-plugin</artifactId>
-                    <version>${exec-plugin.version}</version>
                 </plugin>
                 <plugin>
                     <!-- Shares Ports as a source file, because ./mvnw -pl runtime test would not build a separate module. -->
@@ -403,11 +401,30 @@
                     <groupId>io.quarkus</groupId>
                     <artifactId>quarkus-maven-plugin</artifactId>
                     <version>${quarkus.version}</version>
+                    <extensions>true</extensions>
+                    <configuration>
+                        <skip>${skipPackaging}</skip>
+                    </configuration>
+                    <executions>
+                        <execution>
+                            <goals>
+                                <goal>build</goal>
+                            </goals>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>io.quarkus</groupId>
                     <artifactId>quarkus-extension-maven-plugin</artifactId>
                     <version>${quarkus.version}</version>
+                    <executions>
+                        <execution>
+                            <phase>compile</phase>
+                            <goals>
+                                <goal>extension-descriptor</goal>
+                            </goals>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>io.quarkus</groupId>
@@ -664,6 +681,29 @@
                 <skipThorough>false</skipThorough>
             </properties>
             <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>io.quarkus</groupId>
+                            <artifactId>quarkus-maven-plugin</artifactId>
+                            <executions>
+                                <execution>
+                                    <id>executable</id>
+                                    <goals>
+                                        <goal>build</goal>
+                                    </goals>
+                                    <configuration>
+                                        <skip>${skipExecutable}</skip>
+                                        <properties>
+                                            <quarkus.native.enabled>true</quarkus.native.enabled>
+                                            <quarkus.package.output-name>${executable.name}</quarkus.package.output-name>
+                                        </properties>
+                                    </configuration>
+                                </execution>
+                            </executions>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
                 <plugins>
                     <plugin>
                         <artifactId>maven-enforcer-plugin</artifactId>
@@ -716,6 +756,7 @@
             <!-- Nothing but MonitoringIT: ./mvnw verify -Pmonitoring -pl integration-tests/cluster -am -->
             <id>monitoring</id>
             <properties>
+                <monitoring>true</monitoring>
                 <test>none</test>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
                 <it.test>MonitoringIT</it.test>
@@ -769,6 +810,7 @@
                 <plugins>
                     <plugin>
                         <artifactId>maven-source-plugin</artifactId>
+                        <version>${source-plugin.version}</version>
                         <executions>
                             <execution>
                                 <goals>
@@ -779,6 +821,7 @@
                     </plugin>
                     <plugin>
                         <artifactId>maven-javadoc-plugin</artifactId>
+                        <version>${javadoc-plugin.version}</version>
                         <executions>
                             <execution>
                                 <goals>

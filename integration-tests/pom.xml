@@ -32,6 +32,50 @@
         <errorprone.of-main>${errorprone.of-tests}</errorprone.of-main>
     </properties>
 
+    <dependencyManagement>
+        <dependencies>
+            <!-- An application names this, so that Maven builds it first. Only the build of the application uses it. -->
+            <dependency>
+                <groupId>io.quarkiverse.raftconfig</groupId>
+                <artifactId>quarkus-raft-config-deployment</artifactId>
+                <version>${project.version}</version>
+                <type>pom</type>
+                <scope>test</scope>
+                <exclusions>
+                    <exclusion>
+                        <groupId>*</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <!-- Runs the nodes. -->
+            <dependency>
+                <groupId>io.quarkiverse.raftconfig</groupId>
+                <artifactId>quarkus-raft-config-it-cluster</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <!-- Controls the browser. The profiles "browser" and "keycloak" add its driver, which is 200 MB. -->
+            <dependency>
+                <groupId>com.microsoft.playwright</groupId>
+                <artifactId>playwright</artifactId>
+                <version>${playwright.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>com.microsoft.playwright</groupId>
+                        <artifactId>driver-bundle</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
+
+    <dependencies>
+        <dependency>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+        </dependency>
+    </dependencies>
+
     <profiles>
         <profile>
             <!-- Applications for KubernetesIT and KubernetesStoreIT: see the profile of the same name in the parent POM. -->

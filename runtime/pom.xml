@@ -17,6 +17,7 @@
         <!-- Most tests use one core, and those with real sockets wait for timeouts: four classes at a time keep two cores busy. -->
         <forkCount>4</forkCount>
         <quarkus-4.directory>${project.build.directory}/quarkus-4</quarkus-4.directory>
+        <other-digits.phase>test</other-digits.phase>
     </properties>
 
     <dependencies>
@@ -175,20 +176,10 @@
             <scope>provided</scope>
         </dependency>
 
-        <dependency>
-            <groupId>org.junit.jupiter</groupId>
-            <artifactId>junit-jupiter</artifactId>
-            <scope>test</scope>
-        </dependency>
         <!-- Runs a test against main classes with a deliberate bug in them. -->
         <dependency>
             <groupId>org.junit.platform</groupId>
             <artifactId>junit-platform-launcher</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.assertj</groupId>
-            <artifactId>assertj-core</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -243,17 +234,6 @@
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-extension-maven-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <phase>compile</phase>
-                        <goals>
-                            <goal>extension-descriptor</goal>
-                        </goals>
-                        <configuration>
-                            <deployment>${project.groupId}:${project.artifactId}-deployment:${project.version}</deployment>
-                        </configuration>
-                    </execution>
-                </executions>
             </plugin>
             <!-- For the tests of other modules: the checkers of histories, and the cluster in virtual time. -->
             <plugin>
@@ -395,6 +375,30 @@
                     </annotationProcessorPaths>
                 </configuration>
             </plugin>
+            <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- The quick tests of the store once more, in a locale with other digits than 0 to 9. -->
+                        <id>other-digits</id>
+                        <phase>${other-digits.phase}</phase>
+                        <goals>
+                            <goal>test</goal>
+                        </goals>
+                        <configuration>
+                            <argLine>${argLine} -Duser.language=fa -Duser.country=IR</argLine>
+                            <forkCount>2</forkCount>
+                            <reportNameSuffix>other-digits</reportNameSuffix>
+                            <includes>
+                                <include>**/disk/DiskFormatTest.java</include>
+                                <include>**/disk/MapDbRaftStoreTest.java</include>
+                                <include>**/disk/OpeningTest.java</include>
+                                <include>**/tool/VerifyTest.java</include>
+                            </includes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
     </build>
 
@@ -409,6 +413,8 @@
             </activation>
             <properties>
                 <argLine>${search.argLine}</argLine>
+                <!-- That execution would run the chosen tests a second time. -->
+                <other-digits.phase>none</other-digits.phase>
             </properties>
         </profile>
         <profile>
@@ -436,42 +442,6 @@
                             <execution>
                                 <id>default</id>
                                 <phase>none</phase>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- The quick tests of the store once more, in a locale with other digits than 0 to 9. Left out with -Dtest, which
-                 would run the chosen tests twice. -->
-            <id>other-digits</id>
-            <activation>
-                <property>
-                    <name>!test</name>
-                </property>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>other-digits</id>
-                                <goals>
-                                    <goal>test</goal>
-                                </goals>
-                                <configuration>
-                                    <argLine>${argLine} -Duser.language=fa -Duser.country=IR</argLine>
-                                    <forkCount>2</forkCount>
-                                    <reportNameSuffix>other-digits</reportNameSuffix>
-                                    <includes>
-                                        <include>**/disk/DiskFormatTest.java</include>
-                                        <include>**/disk/MapDbRaftStoreTest.java</include>
-                                        <include>**/disk/OpeningTest.java</include>
-                                        <include>**/tool/VerifyTest.java</include>
-                                    </includes>
-                                </configuration>
                             </execution>
                         </executions>
                     </plugin>

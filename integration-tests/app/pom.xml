@@ -14,6 +14,8 @@
     <properties>
         <!-- quarkus-raft-config-core builds the shop without the HTTP API of the store. -->
         <app.extension>quarkus-raft-config</app.extension>
+        <skipExecutable>false</skipExecutable>
+        <executable.name>shop</executable.name>
     </properties>
 
     <dependencies>
@@ -29,10 +31,6 @@
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-smallrye-health</artifactId>
         </dependency>
-        <dependency>
-            <groupId>org.jspecify</groupId>
-            <artifactId>jspecify</artifactId>
-        </dependency>
 
         <dependency>
             <groupId>io.quarkus</groupId>
@@ -45,23 +43,9 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.assertj</groupId>
-            <artifactId>assertj-core</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- Makes Maven build it first. Only the build of the application uses it. -->
-        <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config-deployment</artifactId>
-            <version>${project.version}</version>
             <type>pom</type>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
     </dependencies>
 
@@ -70,14 +54,6 @@
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>
-                <extensions>true</extensions>
-                <executions>
-                    <execution>
-                        <goals>
-                            <goal>build</goal>
-                        </goals>
-                    </execution>
-                </executions>
             </plugin>
             <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
@@ -183,37 +159,6 @@
                     <artifactId>quarkus-micrometer-registry-prometheus</artifactId>
                 </dependency>
             </dependencies>
-        </profile>
-        <profile>
-            <!-- Also as target/shop-runner: see the profile of the same name in the parent POM. -->
-            <id>executables</id>
-            <activation>
-                <property>
-                    <name>native</name>
-                </property>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>executable</id>
-                                <goals>
-                                    <goal>build</goal>
-                                </goals>
-                                <configuration>
-                                    <properties>
-                                        <quarkus.native.enabled>true</quarkus.native.enabled>
-                                        <quarkus.package.output-name>shop</quarkus.package.output-name>
-                                    </properties>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
     </profiles>
 </project>

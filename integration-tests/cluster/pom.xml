@@ -34,6 +34,8 @@
         <cluster.orders>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</cluster.orders>
         <cluster.app-for-archive>${project.basedir}/../app/target/app-for-archive/quarkus-run.jar</cluster.app-for-archive>
         <cluster.next-version>${project.basedir}/../app/target/next-version/quarkus-run.jar</cluster.next-version>
+        <!-- Replicas wait more than they compute: two classes at a time. -->
+        <cluster.forks>2</cluster.forks>
     </properties>
 
     <dependencies>
@@ -44,10 +46,6 @@
         <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.jspecify</groupId>
-            <artifactId>jspecify</artifactId>
         </dependency>
     </dependencies>
 
@@ -86,8 +84,7 @@
             <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
-                    <!-- Replicas wait more than they compute: two classes at a time. -->
-                    <forkCount>2</forkCount>
+                    <forkCount>${cluster.forks}</forkCount>
                     <systemPropertyVariables>
                         <cluster.app>${cluster.app}</cluster.app>
                         <cluster.store>${cluster.store}</cluster.store>
@@ -106,6 +103,17 @@
                         <cluster.watch-seconds>${cluster.watch-seconds}</cluster.watch-seconds>
                         <cluster.undisturbed-seconds>${cluster.undisturbed-seconds}</cluster.undisturbed-seconds>
                         <cluster.starts-give-way>${cluster.starts-give-way}</cluster.starts-give-way>
+                        <cluster.secured>${project.basedir}/../secured/target/quarkus-app/quarkus-run.jar</cluster.secured>
+                        <cluster.plain-quarkus>${project.basedir}/../plain-quarkus/target/quarkus-app/quarkus-run.jar</cluster.plain-quarkus>
+                        <cluster.ledger>${project.basedir}/../ledger/target</cluster.ledger>
+                        <released.directory>${project.build.directory}/released</released.directory>
+                        <!-- These are empty unless a profile sets them, and their tests are then skipped. -->
+                        <soak.minutes>${soak.minutes}</soak.minutes>
+                        <released.commit>${released.commit}</released.commit>
+                        <monitoring>${monitoring}</monitoring>
+                        <kubernetes.directory>${kubernetes.directory}</kubernetes.directory>
+                        <kubernetes.stops>${kubernetes.stops}</kubernetes.stops>
+                        <cluster.spring-boot>${cluster.spring-boot}</cluster.spring-boot>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>
@@ -191,16 +199,6 @@
                             <artifactId>*</artifactId>
                         </exclusion>
                     </exclusions>
-                </dependency>
-                <dependency>
-                    <groupId>org.junit.jupiter</groupId>
-                    <artifactId>junit-jupiter</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>org.assertj</groupId>
-                    <artifactId>assertj-core</artifactId>
-                    <scope>test</scope>
                 </dependency>
                 <dependency>
                     <groupId>io.rest-assured</groupId>
@@ -293,22 +291,6 @@
             </properties>
         </profile>
         <profile>
-            <!-- Faults for half an hour, one every ten seconds: see the profile of the same name in the parent POM. -->
-            <id>soak</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                        <configuration>
-                            <systemPropertyVariables>
-                                <soak.minutes>${soak.minutes}</soak.minutes>
-                            </systemPropertyVariables>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
             <!-- Clusters of the released version and of this one: see the profile of the same name in the parent POM. -->
             <id>released</id>
             <dependencies>
@@ -327,36 +309,6 @@
                     </exclusions>
                 </dependency>
             </dependencies>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                        <configuration>
-                            <systemPropertyVariables>
-                                <released.commit>${released.commit}</released.commit>
-                                <released.directory>${project.build.directory}/released</released.directory>
-                                <cluster.secured>${project.basedir}/../secured/target/quarkus-app/quarkus-run.jar</cluster.secured>
-                            </systemPropertyVariables>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- Three nodes with metrics, and a Prometheus: see the profile of the same name in the parent POM. -->
-            <id>monitoring</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                        <configuration>
-                            <systemPropertyVariables>
-                                <monitoring>true</monitoring>
-                            </systemPropertyVariables>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
         <profile>
             <!-- The manifests on a Kubernetes, whose files are kept in kubernetes.directory: see the profile of the same name in the parent POM. -->
@@ -365,6 +317,8 @@
                 <kubernetes.directory>${project.build.directory}/kubernetes</kubernetes.directory>
                 <!-- How often KubernetesIT scales the shop to 0 and back. -->
                 <kubernetes.stops>1</kubernetes.stops>
+                <!-- A machine can run only one kubelet. -->
+                <cluster.forks>1</cluster.forks>
             </properties>
             <dependencies>
                 <!-- Only for the order of the reactor. -->
@@ -395,26 +349,13 @@
                     </exclusions>
                 </dependency>
             </dependencies>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                        <configuration>
-                            <!-- A machine can run only one kubelet. -->
-                            <forkCount>1</forkCount>
-                            <systemPropertyVariables>
-                                <kubernetes.directory>${kubernetes.directory}</kubernetes.directory>
-                                <kubernetes.stops>${kubernetes.stops}</kubernetes.stops>
-                                <cluster.ledger>${project.basedir}/../ledger/target</cluster.ledger>
-                            </systemPropertyVariables>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
         <profile>
             <!-- The shop, and applications without the extension: see the profile of the same name in the parent POM. -->
             <id>other-applications</id>
+            <properties>
+                <cluster.spring-boot>${project.basedir}/../spring-boot/target/quarkus-raft-config-it-spring-boot-${project.version}.jar</cluster.spring-boot>
+            </properties>
             <dependencies>
                 <!-- Only for the order of the reactor. -->
                 <dependency>
@@ -444,19 +385,6 @@
                     </exclusions>
                 </dependency>
             </dependencies>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                        <configuration>
-                            <systemPropertyVariables>
-                                <cluster.spring-boot>${project.basedir}/../spring-boot/target/quarkus-raft-config-it-spring-boot-${project.version}.jar</cluster.spring-boot>
-                                <cluster.plain-quarkus>${project.basedir}/../plain-quarkus/target/quarkus-app/quarkus-run.jar</cluster.plain-quarkus>
-                            </systemPropertyVariables>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
         <profile>
             <!-- The long form: every test ten times, thirty leaders killed in each run of FailoverIT, two hundred kills at snapshots,

@@ -14,6 +14,7 @@
     <properties>
         <!-- A browser is only started with -Pbrowser. Without it, the module is compiled and formatted. -->
         <skipITs>true</skipITs>
+        <skipPackaging>true</skipPackaging>
         <test.log-manager>java.util.logging.LogManager</test.log-manager>
         <!-- Where ConsolePicturesIT saves its pictures. -->
         <console.pictures>${project.build.directory}/pictures</console.pictures>
@@ -45,49 +46,20 @@
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-scheduler</artifactId>
         </dependency>
-        <!-- Runs the nodes. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config-it-cluster</artifactId>
-            <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
-        <!-- Controls the browser. The profile "browser" adds its driver, which is 200 MB. -->
         <dependency>
             <groupId>com.microsoft.playwright</groupId>
             <artifactId>playwright</artifactId>
-            <version>${playwright.version}</version>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>com.microsoft.playwright</groupId>
-                    <artifactId>driver-bundle</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
-        <dependency>
-            <groupId>org.junit.jupiter</groupId>
-            <artifactId>junit-jupiter</artifactId>
             <scope>test</scope>
         </dependency>
-        <dependency>
-            <groupId>org.assertj</groupId>
-            <artifactId>assertj-core</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- Makes Maven build it first. Only the build of the application uses it. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config-deployment</artifactId>
-            <version>${project.version}</version>
             <type>pom</type>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
     </dependencies>
 
@@ -96,7 +68,6 @@
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>
-                <extensions>true</extensions>
             </plugin>
             <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
@@ -122,6 +93,7 @@
             <id>browser</id>
             <properties>
                 <skipITs>false</skipITs>
+                <skipPackaging>false</skipPackaging>
             </properties>
             <dependencies>
                 <dependency>
@@ -145,21 +117,6 @@
                     </exclusions>
                 </dependency>
             </dependencies>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <goals>
-                                    <goal>build</goal>
-                                </goals>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
     </profiles>
 </project>

@@ -14,7 +14,10 @@
     <properties>
         <!-- Keycloak is only downloaded and started with -Pkeycloak. Without it, the settings are compared with the page. -->
         <skipITs>true</skipITs>
+        <skipPackaging>true</skipPackaging>
         <test.log-manager>java.util.logging.LogManager</test.log-manager>
+        <!-- ShopTest has the tag thorough, but Quarkus builds its application before JUnit reads the tags. -->
+        <surefire.excludes>**/ShopTest.java</surefire.excludes>
     </properties>
 
     <dependencies>
@@ -31,25 +34,15 @@
             <artifactId>quarkus-smallrye-health</artifactId>
         </dependency>
 
-        <!-- Runs the nodes. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config-it-cluster</artifactId>
-            <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
-        <!-- Controls the browser. The profile "keycloak" adds its driver, which is 200 MB. -->
         <dependency>
             <groupId>com.microsoft.playwright</groupId>
             <artifactId>playwright</artifactId>
-            <version>${playwright.version}</version>
             <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>com.microsoft.playwright</groupId>
-                    <artifactId>driver-bundle</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
         <dependency>
             <groupId>io.quarkus</groupId>
@@ -57,28 +50,9 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.junit.jupiter</groupId>
-            <artifactId>junit-jupiter</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.assertj</groupId>
-            <artifactId>assertj-core</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- Makes Maven build it first. Only the build of the application uses it. -->
-        <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config-deployment</artifactId>
-            <version>${project.version}</version>
             <type>pom</type>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
     </dependencies>
 
@@ -87,16 +61,6 @@
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>
-                <extensions>true</extensions>
-            </plugin>
-            <plugin>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <!-- ShopTest has the tag thorough, but Quarkus builds its application before JUnit reads the tags. -->
-                    <excludes>
-                        <exclude>**/ShopTest.java</exclude>
-                    </excludes>
-                </configuration>
             </plugin>
             <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
@@ -119,22 +83,16 @@
         <profile>
             <!-- See the profile of the same name in the parent POM. -->
             <id>thorough</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <configuration>
-                            <excludes combine.self="override"/>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
+            <properties>
+                <surefire.excludes/>
+            </properties>
         </profile>
         <profile>
             <!-- A real Keycloak: see the profile of the same name in the parent POM. -->
             <id>keycloak</id>
             <properties>
                 <skipITs>false</skipITs>
+                <skipPackaging>false</skipPackaging>
             </properties>
             <dependencies>
                 <dependency>
@@ -166,17 +124,6 @@
                                     </artifactItems>
                                     <outputDirectory>${project.build.directory}</outputDirectory>
                                 </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <goals>
-                                    <goal>build</goal>
-                                </goals>
                             </execution>
                         </executions>
                     </plugin>

@@ -11,6 +11,11 @@
     <name>Quarkus Raft Config - Integration Tests - Live</name>
     <description>An application whose beans, REST clients, jobs, pools and caches follow changes</description>
 
+    <properties>
+        <skipPackaging>${skipThorough}</skipPackaging>
+        <skipExecutable>false</skipExecutable>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
@@ -48,10 +53,6 @@
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-smallrye-health</artifactId>
         </dependency>
-        <dependency>
-            <groupId>org.jspecify</groupId>
-            <artifactId>jspecify</artifactId>
-        </dependency>
 
         <dependency>
             <groupId>io.quarkus</groupId>
@@ -64,28 +65,14 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.assertj</groupId>
-            <artifactId>assertj-core</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- Makes Maven build it first. Only the build of the application uses it. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config-deployment</artifactId>
-            <version>${project.version}</version>
             <type>pom</type>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
     </dependencies>
 
@@ -94,17 +81,6 @@
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>
-                <extensions>true</extensions>
-                <configuration>
-                    <skip>${skipThorough}</skip>
-                </configuration>
-                <executions>
-                    <execution>
-                        <goals>
-                            <goal>build</goal>
-                        </goals>
-                    </execution>
-                </executions>
             </plugin>
         </plugins>
     </build>
@@ -120,23 +96,6 @@
             </activation>
             <build>
                 <plugins>
-                    <plugin>
-                        <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>executable</id>
-                                <goals>
-                                    <goal>build</goal>
-                                </goals>
-                                <configuration>
-                                    <properties>
-                                        <quarkus.native.enabled>true</quarkus.native.enabled>
-                                    </properties>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
                     <plugin>
                         <artifactId>maven-failsafe-plugin</artifactId>
                     </plugin>

@@ -11,6 +11,11 @@
     <name>Quarkus Raft Config - Integration Tests - Orders</name>
     <description>A service with feature flags and without MapDB, which follows the shop</description>
 
+    <properties>
+        <skipExecutable>false</skipExecutable>
+        <executable.name>orders</executable.name>
+    </properties>
+
     <dependencies>
         <!-- It needs no HTTP API of its own. -->
         <dependency>
@@ -51,49 +56,7 @@
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>
-                <extensions>true</extensions>
-                <executions>
-                    <execution>
-                        <goals>
-                            <goal>build</goal>
-                        </goals>
-                    </execution>
-                </executions>
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <!-- Also as target/orders-runner: see the profile of the same name in the parent POM. -->
-            <id>executables</id>
-            <activation>
-                <property>
-                    <name>native</name>
-                </property>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>executable</id>
-                                <goals>
-                                    <goal>build</goal>
-                                </goals>
-                                <configuration>
-                                    <properties>
-                                        <quarkus.native.enabled>true</quarkus.native.enabled>
-                                        <quarkus.package.output-name>orders</quarkus.package.output-name>
-                                    </properties>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-    </profiles>
 </project>

@@ -58,14 +58,9 @@
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>
-                <extensions>true</extensions>
                 <executions>
                     <execution>
                         <!-- The service of docs/store.md. -->
-                        <id>orders</id>
-                        <goals>
-                            <goal>build</goal>
-                        </goals>
                         <configuration>
                             <properties>
                                 <quarkus.package.output-directory>orders/quarkus-app</quarkus.package.output-directory>

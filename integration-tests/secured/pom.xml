@@ -11,6 +11,13 @@
     <name>Quarkus Raft Config - Integration Tests - Secured</name>
     <description>An application whose HTTP API is for authenticated callers only</description>
 
+    <properties>
+        <!-- These have the tag thorough, but Quarkus builds the application of a test profile before JUnit reads the tags. -->
+        <surefire.excludes>**/ApprovedSecretTest.java,**/NamedCallersTest.java,**/OtherWaysInTest.java</surefire.excludes>
+        <skipPackaging>true</skipPackaging>
+        <skipExecutable>false</skipExecutable>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
@@ -41,28 +48,14 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.assertj</groupId>
-            <artifactId>assertj-core</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- Makes Maven build it first. Only the build of the application uses it. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config-deployment</artifactId>
-            <version>${project.version}</version>
             <type>pom</type>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
     </dependencies>
 
@@ -71,18 +64,6 @@
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>
-                <extensions>true</extensions>
-            </plugin>
-            <plugin>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <!-- They have the tag thorough, but Quarkus builds the application of a test profile before JUnit reads the tags. -->
-                    <excludes>
-                        <exclude>**/ApprovedSecretTest.java</exclude>
-                        <exclude>**/NamedCallersTest.java</exclude>
-                        <exclude>**/OtherWaysInTest.java</exclude>
-                    </excludes>
-                </configuration>
             </plugin>
         </plugins>
     </build>
@@ -91,35 +72,16 @@
         <profile>
             <!-- See the profile of the same name in the parent POM. -->
             <id>thorough</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <configuration>
-                            <excludes combine.self="override"/>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
+            <properties>
+                <surefire.excludes/>
+            </properties>
         </profile>
         <profile>
             <!-- ReleasedVersionIT starts this application. -->
             <id>released</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <goals>
-                                    <goal>build</goal>
-                                </goals>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
+            <properties>
+                <skipPackaging>false</skipPackaging>
+            </properties>
         </profile>
         <profile>
             <!-- With metrics and traces, for PackagedIT: see the profile of the same name in the parent POM. -->
@@ -141,23 +103,6 @@
             </dependencies>
             <build>
                 <plugins>
-                    <plugin>
-                        <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>executable</id>
-                                <goals>
-                                    <goal>build</goal>
-                                </goals>
-                                <configuration>
-                                    <properties>
-                                        <quarkus.native.enabled>true</quarkus.native.enabled>
-                                    </properties>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
                     <plugin>
                         <artifactId>maven-surefire-plugin</artifactId>
                         <configuration>

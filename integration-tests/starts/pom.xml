@@ -11,6 +11,12 @@
     <name>Quarkus Raft Config - Integration Tests - Starts</name>
     <description>An application that reads its configuration in many ways. Its real starts judge what the store says about writes</description>
 
+    <properties>
+        <skipPackaging>${skipThorough}</skipPackaging>
+        <skipExecutable>false</skipExecutable>
+        <executable.name>starts</executable.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
@@ -44,39 +50,16 @@
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-cache</artifactId>
         </dependency>
-        <dependency>
-            <groupId>org.jspecify</groupId>
-            <artifactId>jspecify</artifactId>
-        </dependency>
 
-        <dependency>
-            <groupId>org.junit.jupiter</groupId>
-            <artifactId>junit-jupiter</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.assertj</groupId>
-            <artifactId>assertj-core</artifactId>
-            <scope>test</scope>
-        </dependency>
         <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- Makes Maven build it first. Only the build of the application uses it. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config-deployment</artifactId>
-            <version>${project.version}</version>
             <type>pom</type>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
     </dependencies>
 
@@ -97,15 +80,8 @@
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>
-                <extensions>true</extensions>
-                <configuration>
-                    <skip>${skipThorough}</skip>
-                </configuration>
                 <executions>
                     <execution>
-                        <goals>
-                            <goal>build</goal>
-                        </goals>
                         <configuration>
                             <properties>
                                 <quarkus.raft-config.rest.enabled>true</quarkus.raft-config.rest.enabled>
@@ -152,13 +128,8 @@
                         <executions>
                             <execution>
                                 <id>executable</id>
-                                <goals>
-                                    <goal>build</goal>
-                                </goals>
                                 <configuration>
                                     <properties>
-                                        <quarkus.native.enabled>true</quarkus.native.enabled>
-                                        <quarkus.package.output-name>starts</quarkus.package.output-name>
                                         <quarkus.raft-config.rest.enabled>true</quarkus.raft-config.rest.enabled>
                                     </properties>
                                 </configuration>

@@ -40,16 +40,6 @@
             <artifactId>jspecify</artifactId>
         </dependency>
 
-        <dependency>
-            <groupId>org.junit.jupiter</groupId>
-            <artifactId>junit-jupiter</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.assertj</groupId>
-            <artifactId>assertj-core</artifactId>
-            <scope>test</scope>
-        </dependency>
         <!-- Reads application.yaml in Quarkus: an import has to read the same. -->
         <dependency>
             <groupId>io.smallrye.config</groupId>
@@ -106,20 +96,11 @@
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-extension-maven-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <phase>compile</phase>
-                        <goals>
-                            <goal>extension-descriptor</goal>
-                        </goals>
-                        <configuration>
-                            <deployment>${project.groupId}:${project.artifactId}-deployment:${project.version}</deployment>
-                            <capabilities>
-                                <provides>io.quarkiverse.raftconfig.rest</provides>
-                            </capabilities>
-                        </configuration>
-                    </execution>
-                </executions>
+                <configuration>
+                    <capabilities>
+                        <provides>io.quarkiverse.raftconfig.rest</provides>
+                    </capabilities>
+                </configuration>
             </plugin>
             <plugin>
                 <artifactId>maven-compiler-plugin</artifactId>

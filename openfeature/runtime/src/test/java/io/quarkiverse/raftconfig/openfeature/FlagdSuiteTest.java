@@ -34,11 +34,11 @@ import dev.openfeature.sdk.Value;
 import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /** The evaluator suite of open-feature/flagd-testbed 3.9.0, without the examples for the former hash. An unknown step fails. */
-@EnabledIfSystemProperty(named = "flagd.suite", matches = ".+", disabledReason = "needs the files of flagd: run it with -Pflagd")
+@EnabledIfSystemProperty(named = "flagd.testbed", matches = ".+", disabledReason = "needs the files of flagd: run it with -Dflagd.testbed=DIR")
 class FlagdSuiteTest {
     private static final Pattern QUOTED = Pattern.compile("\"((?:\\\\.|[^\"])*)\"");
 
-    private final Path suite = Path.of(System.getProperty("flagd.suite", ""));
+    private final Path suite = Path.of(System.getProperty("flagd.testbed", ""), "evaluator");
     private final FlagProvider provider = new FlagProvider(() -> null);
     private final OpenFeatureAPI api = OpenFeatureAPI.createIsolated();
     private final Client client = api.getClient();
