@@ -11,8 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Assumptions;
-
 /**
  * A Kubernetes of one node, started by {@code integration-tests/kubernetes/cluster}. It has a network of its own, so commands
  * that reach it run there.
@@ -27,12 +25,12 @@ final class Kubernetes implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** Skips the test, with the reason, if something is missing. The first start downloads 2 GB. */
+    /** Fails, with the reason, if something is missing. The first start downloads 2 GB. */
     static Kubernetes start(Path directory) {
         List<String> missing = TOOLS.stream().filter(tool -> Stream.of(System.getenv("PATH").split(":"))
                 .noneMatch(it -> Files.isExecutable(Path.of(it, tool)))).toList();
-        Assumptions.assumeTrue(missing.isEmpty(), "needs Debian or Ubuntu, and these programs: " + missing);
-        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+        assertThat(missing).as("missing programs; these tests need Debian or Ubuntu").isEmpty();
+        assertThat(System.getProperty("user.name")).as("these tests need root").isEqualTo("root");
         Kubernetes kubernetes = new Kubernetes(directory);
         kubernetes.script("down");
         try {

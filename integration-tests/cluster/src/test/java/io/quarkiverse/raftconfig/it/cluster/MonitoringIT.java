@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.it.cluster;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -42,7 +41,7 @@ class MonitoringIT {
 
     @BeforeAll
     static void requirePrometheus() {
-        assumeThat(List.of("prometheus", "promtool")).as("Install Prometheus (Debian: apt install prometheus), with promtool")
+        assertThat(List.of("prometheus", "promtool")).as("Install Prometheus (Debian: apt install prometheus), with promtool")
                 .allMatch(tool -> Stream.of(System.getenv("PATH").split(":"))
                         .anyMatch(it -> Files.isExecutable(Path.of(it, tool))));
     }

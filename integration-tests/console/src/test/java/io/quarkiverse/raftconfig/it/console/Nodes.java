@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Assumptions;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
@@ -55,13 +54,12 @@ final class Nodes implements AutoCloseable {
         return playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium).setArgs(OPTIONS));
     }
 
-    /** Skips the test if no browser is installed. */
+    /** Fails if no browser is installed: Maven would not show why a whole class was skipped. */
     static Path chromium() {
         Optional<Path> chromium = Stream.of(System.getenv("PATH").split(":"))
                 .flatMap(it -> Stream.of(Path.of(it, "chromium"), Path.of(it, "google-chrome"))).filter(Files::isExecutable)
                 .findFirst();
-        Assumptions.assumeTrue(chromium.isPresent(), "Install Chromium (Debian: apt install chromium)");
-        return chromium.orElseThrow();
+        return chromium.orElseThrow(() -> new IllegalStateException("Install Chromium (Debian: apt install chromium)"));
     }
 
     Browser browser() {

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Assumptions;
 
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -67,12 +66,12 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    /** Skips the test if it is not installed. */
+    /** Fails if it is not installed: Maven would not show why a whole class was skipped. */
     static Path program(String... names) {
         Optional<Path> found = Stream.of((System.getenv("PATH") + ":/usr/sbin").split(":"))
                 .flatMap(it -> Stream.of(names).map(name -> Path.of(it, name))).filter(Files::isExecutable).findFirst();
-        Assumptions.assumeTrue(found.isPresent(), "Install " + names[0] + " (Debian: apt install " + names[0] + ")");
-        return found.orElseThrow();
+        return found.orElseThrow(
+                () -> new IllegalStateException("Install " + names[0] + " (Debian: apt install " + names[0] + ")"));
     }
 
     private void startKeycloak() throws IOException {
