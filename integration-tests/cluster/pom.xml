@@ -24,6 +24,8 @@
         <cluster.watch-seconds>3</cluster.watch-seconds>
         <cluster.undisturbed-seconds>5</cluster.undisturbed-seconds>
         <cluster.starts-give-way>false</cluster.starts-give-way>
+        <!-- See ClassArchive. -->
+        <cluster.archive>false</cluster.archive>
         <!-- Quarkus' own is not on the class path of these tests. -->
         <test.log-manager>java.util.logging.LogManager</test.log-manager>
         <!-- The application comes from its own module's target directory, so that nothing needs to be installed. -->
@@ -103,6 +105,7 @@
                         <cluster.watch-seconds>${cluster.watch-seconds}</cluster.watch-seconds>
                         <cluster.undisturbed-seconds>${cluster.undisturbed-seconds}</cluster.undisturbed-seconds>
                         <cluster.starts-give-way>${cluster.starts-give-way}</cluster.starts-give-way>
+                        <cluster.archive>${cluster.archive}</cluster.archive>
                         <cluster.secured>${project.basedir}/../secured/target/quarkus-app/quarkus-run.jar</cluster.secured>
                         <cluster.plain-quarkus>${project.basedir}/../plain-quarkus/target/quarkus-app/quarkus-run.jar</cluster.plain-quarkus>
                         <cluster.ledger>${project.basedir}/../ledger/target</cluster.ledger>
@@ -246,6 +249,9 @@
         <profile>
             <!-- See the profile of the same name in the parent POM. -->
             <id>thorough</id>
+            <properties>
+                <cluster.archive>true</cluster.archive>
+            </properties>
             <dependencies>
                 <!-- Only for the order of the reactor: the tests with faults need the processors for themselves. -->
                 <dependency>
