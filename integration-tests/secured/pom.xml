@@ -73,7 +73,8 @@
             <!-- See the profile of the same name in the parent POM. -->
             <id>thorough</id>
             <properties>
-                <surefire.excludes/>
+                <!-- For the same reason: it lacks the tag. -->
+                <surefire.excludes>**/SecuredApiTest.java</surefire.excludes>
             </properties>
         </profile>
         <profile>
