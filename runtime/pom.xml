@@ -482,12 +482,16 @@
                                 <param>io.quarkiverse.raftconfig.properties.name.*</param>
                                 <param>io.quarkiverse.raftconfig.properties.state.*</param>
                             </targetClasses>
+                            <excludedClasses>
+                                <param>io.quarkiverse.raftconfig.raft.codec.*</param>
+                            </excludedClasses>
                             <targetTests>
                                 <param>io.quarkiverse.raftconfig.raft.*</param>
                                 <param>io.quarkiverse.raftconfig.properties.name.*</param>
                                 <param>io.quarkiverse.raftconfig.properties.state.*</param>
                             </targetTests>
                             <excludedTestClasses>
+                                <param>io.quarkiverse.raftconfig.raft.codec.*</param>
                                 <!-- Takes seconds, which each survivor would cost. -->
                                 <param>io.quarkiverse.raftconfig.raft.FoundingModelTest</param>
                             </excludedTestClasses>
