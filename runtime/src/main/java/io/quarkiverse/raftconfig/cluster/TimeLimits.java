@@ -29,7 +29,7 @@ public record TimeLimits(int factor) {
 
     /** Must not be called by a static initializer, which a native executable runs during its build. */
     public static TimeLimits ofThisProcess() {
-        return new TimeLimits(Integer.getInteger(FACTOR_PROPERTY, 1));
+        return new TimeLimits(Integer.parseInt(System.getProperty(FACTOR_PROPERTY, "1")));
     }
 
     /** The timeout of a read or write whose caller has not chosen one. */

@@ -38,7 +38,6 @@ import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.annotations.Consume;
 import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
-import io.quarkus.deployment.builditem.ApplicationIndexBuildItem;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.smallrye.config.inject.ConfigProducer;
 
@@ -70,9 +69,10 @@ public final class HeldNamesProcessor {
     @BuildStep
     @Record(ExecutionTime.STATIC_INIT)
     @Consume(BeanContainerBuildItem.class)
-    void applicationPackages(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, ApplicationIndexBuildItem index) {
+    void applicationPackages(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index) {
         if (config.live().isPresent()) {
-            recorder.applicationHas(index.getIndex().getKnownClasses().stream().map(it -> DotNames.packagePrefix(it.name()))
+            recorder.applicationHas(index.getIndex().getKnownClasses().stream().filter(it -> !BeanClasses.isLibrary(it))
+                    .map(it -> DotNames.packagePrefix(it.name()))
                     .collect(Collectors.toCollection(TreeSet::new)));
         }
     }

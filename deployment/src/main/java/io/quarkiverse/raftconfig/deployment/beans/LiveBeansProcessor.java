@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.deployment.beans;
 
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +41,7 @@ import io.quarkus.deployment.builditem.nativeimage.NativeImageResourceBuildItem;
 /** Makes unchanged beans {@link ConfigScoped}, if the setting {@code live} has them. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class LiveBeansProcessor {
-    private static final Logger LOG = Logger.getLogger(LiveBeansProcessor.class);
+    private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".deployment.LiveBeansProcessor");
 
     private static BeanClasses classes(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index) {
         return new BeanClasses(index.getIndex(), index.getComputingIndex(), config.liveExclude().orElse(List.of()));

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.deployment.schema;
 
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import org.jboss.jandex.DotName;
 import org.jboss.logging.Logger;
 
@@ -21,7 +22,7 @@ import io.quarkus.deployment.builditem.nativeimage.ReflectiveClassBuildItem;
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class LiveJobsProcessor {
 
-    private static final Logger LOG = Logger.getLogger(LiveJobsProcessor.class);
+    private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".deployment.LiveJobsProcessor");
     private static final String JOBS = "io.quarkiverse.raftconfig.runtime.platform.LiveJobs";
 
     /** Not with Quartz: it can store its jobs, and share them with other instances. */

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.live;
 
+import java.util.Optional;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.Map;
@@ -184,11 +185,17 @@ final class LastingCode {
 
     /** The innermost method of the application. If only libraries are at work, the method that has asked for the value. */
     private String caller() {
-        List<StackFrame> callers = stack().walk(frames -> frames.dropWhile(it -> !givesValues(it))
-                .takeWhile(it -> it.getDeclaringClass() != Application.class).filter(it -> !givesValues(it)).toList());
-        return callers.stream().filter(it -> applicationPackages.contains(it.getDeclaringClass().getPackageName())).findFirst()
-                .or(() -> callers.stream().findFirst()).map(it -> it.getClassName() + "#" + it.getMethodName() + "()")
-                .orElse("a call");
+        // Only the classes of the JDK have a module.
+        return firstCaller(type -> applicationPackages.contains(type.getPackageName()))
+                .or(() -> firstCaller(type -> !type.getModule().isNamed())).orElse("a call");
+    }
+
+    /** Among the methods between the start of Quarkus and the proxy or configuration that was called. */
+    private static Optional<String> firstCaller(Predicate<Class<?>> which) {
+        return stack().walk(frames -> frames.dropWhile(it -> !givesValues(it))
+                .takeWhile(it -> it.getDeclaringClass() != Application.class)
+                .filter(it -> !givesValues(it) && which.test(it.getDeclaringClass()))
+                .map(it -> it.getClassName() + "#" + it.getMethodName() + "()").findFirst());
     }
 
     private static boolean givesValues(StackFrame frame) {
