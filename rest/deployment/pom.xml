@@ -181,15 +181,12 @@
                                         <exclude>**/CsrfFilterTest.java</exclude>
                                         <exclude>**/IdentityProviderDownTest.java</exclude>
                                         <exclude>**/IdentityProviderTest.java</exclude>
-                                        <exclude>**/LoginNamesTest.java</exclude>
+                                        <exclude>**/LoginsTest.java</exclude>
                                         <exclude>**/OnePersonTest.java</exclude>
-                                        <exclude>**/OtherValuesTest.java</exclude>
-                                        <exclude>**/RequiredTrialsTest.java</exclude>
                                         <exclude>**/RestClientSettingsTest.java</exclude>
                                         <exclude>**/PipelineImportsTest.java</exclude>
                                         <exclude>**/RejectedValuesTest.java</exclude>
                                         <exclude>**/NamedApplicationTest.java</exclude>
-                                        <exclude>**/SpringApiTest.java</exclude>
                                         <exclude>**/StartupValuesTest.java</exclude>
                                         <exclude>**/TracesTest.java</exclude>
                                         <exclude>**/TwoPeopleTest.java</exclude>

@@ -43,7 +43,11 @@ public final class SharedLibraries implements BeforeAllCallback {
     public void beforeAll(ExtensionContext context) {
         AnnotationSupport
                 .findAnnotatedFieldValues(context.getRequiredTestClass(), RegisterExtension.class, QuarkusUnitTest.class)
-                .forEach(it -> it.addBootstrapCustomizer(bootstrap -> LIBRARIES.forEach(bootstrap::addParentFirstArtifact)));
+                .forEach(SharedLibraries::addTo);
+    }
+
+    static void addTo(QuarkusUnitTest application) {
+        application.addBootstrapCustomizer(bootstrap -> LIBRARIES.forEach(bootstrap::addParentFirstArtifact));
     }
 
     private static List<ArtifactKey> group(String group, String... artifacts) {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import io.vertx.core.net.HostAndPort;
 
-/** Which pages are on this server. {@code ConsoleTest} shows what happens to requests from others. */
+/** Which pages are on this server. {@code ConsoleChapter} shows what happens to requests from others. */
 class CrossSiteRequestsTest {
     @Test
     void aPageIsOnThisServerIfItsHostAndPortAreTheSame() {

@@ -16,11 +16,11 @@ import io.quarkiverse.raftconfig.rest.ConfigResource;
 import io.restassured.common.mapper.TypeRef;
 
 /** Checks the table in docs/live-values.md with a running application. */
-final class Ways {
+public final class Ways {
     private Ways() {
     }
 
-    static void application(JavaArchive jar) {
+    public static void application(JavaArchive jar) {
         jar.addClasses(Ways.class, WaysResource.class, ConfigResource.class)
                 .addAsResource(new StringAsset(WaysResource.PROPERTY + "=old"), "application.properties");
     }

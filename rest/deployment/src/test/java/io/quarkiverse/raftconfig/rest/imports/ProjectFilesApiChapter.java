@@ -24,12 +24,12 @@ import jakarta.inject.Inject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.PlainApplicationTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 import io.smallrye.config.ConfigMapping;
@@ -38,14 +38,11 @@ import io.smallrye.config.WithParentName;
 
 /** Imports of configuration files as projects and editors write them. */
 @Tag("thorough")
-class ProjectFilesApiTest {
+@Chapter(of = PlainApplicationTest.class)
+public class ProjectFilesApiChapter {
     private static final String V1 = "/raft-config/v1";
     private static final String LIST = V1 + "/properties";
     private static final String IMPORT = V1 + "/import";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(Shop.class, Imports.class));
 
     @Inject
     Shop shop;

@@ -14,24 +14,22 @@ import java.util.List;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.PlainApplicationTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 
 /** Operations on the members of a one-node cluster. {@code MembershipIT} changes the members of larger clusters. */
 @Tag("thorough")
-class MembersApiTest {
+@Chapter(of = PlainApplicationTest.class)
+public class MembersApiChapter {
     private static final String API = "/raft-config/v1";
     private static final String MEMBERS = API + "/members";
     private static final String SNAPSHOTS = API + "/snapshots";
     private static final String TRANSFER = API + "/leader/transfer";
     private static final String FEATURE_LEVEL = API + "/feature-level";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication();
 
     @Test
     void listsTheMembersWithTheirState() {

@@ -16,33 +16,19 @@ import java.util.List;
 
 import org.jboss.logging.Logger;
 import org.jboss.logging.Logger.Level;
-import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.PlainApplicationTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.response.ValidatableResponse;
 
 /** Log levels that change while the application runs. */
-class LogLevelsApiTest {
+@Chapter(of = PlainApplicationTest.class)
+public class LogLevelsApiChapter {
     private static final String PROPERTIES = "/raft-config/v1/properties/";
     private static final String ORDERS = "quarkus.log.category.\"com.acme.orders\".level";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addAsResource(new StringAsset("""
-                    quarkus.log.category."com.acme.traced".min-level=TRACE
-                    quarkus.log.category."com.acme.quiet".level=ERROR
-                    quarkus.log.console.level=DEBUG
-                    quarkus.log.handler.console.terse.level=INFO
-                    quarkus.log.category."com.acme.terse".handlers=terse
-                    quarkus.log.category."com.acme.terse".use-parent-handlers=false
-                    quarkus.log.handler.console.all.level=ALL
-                    quarkus.log.category."com.acme.traced".handlers=all
-                    quarkus.log.category."com.acme.console".min-level=TRACE
-                    """), "application.properties"));
 
     @AfterEach
     void deployedLevels() {

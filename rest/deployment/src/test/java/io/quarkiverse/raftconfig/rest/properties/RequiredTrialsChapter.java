@@ -25,28 +25,23 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkus.builder.Version;
-import io.quarkus.maven.dependency.Dependency;
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.LoginsTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 
 /** Properties that people must try before they write them: {@code names.trial}. */
 @Tag("thorough")
-class RequiredTrialsTest {
+@Chapter(of = LoginsTest.class)
+public class RequiredTrialsChapter {
     private static final String API = "/raft-config/v1/";
     private static final String TIMEOUT = API + "properties/shop.timeout";
     private static final String FEE = API + "properties/shop.fee";
-    private static final Map<String, String> USERS = Map.of("ann", "raft-config-admin", "ben", "raft-config-write");
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = application();
 
     @Inject
     ConfigStore store;
@@ -66,23 +61,6 @@ class RequiredTrialsTest {
         public String greet() {
             return greeting;
         }
-    }
-
-    private static QuarkusUnitTest application() {
-        QuarkusUnitTest application = new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClass(Greeting.class))
-                .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-elytron-security-properties-file",
-                        Version.getVersion())))
-                .overrideConfigKey("quarkus.raft-config.rest.security", "required")
-                .overrideConfigKey("quarkus.http.auth.basic", "true")
-                .overrideConfigKey("quarkus.security.users.embedded.enabled", "true")
-                .overrideConfigKey("quarkus.security.users.embedded.plain-text", "true")
-                .overrideRuntimeConfigKey("quarkus.raft-config.names.application-trial", "%orders.*")
-                .overrideRuntimeConfigKey("shop.limit", "${bank.limit:100}")
-                .overrideRuntimeConfigKey("quarkus.raft-config.names.trial", "shop.*,limits");
-        USERS.forEach((name, role) -> application
-                .overrideConfigKey("quarkus.security.users.embedded.users." + name, name)
-                .overrideConfigKey("quarkus.security.users.embedded.roles." + name, role));
-        return application;
     }
 
     @AfterEach
@@ -117,7 +95,7 @@ class RequiredTrialsTest {
                 .post(API + "import?trial=10s"));
         rejected(by("ben").contentType("text/plain").body("50").put(API + "properties/limits[0]"));
         rejected(by("ben").contentType("text/plain").body("50").put(API + "properties/bank.limit"));
-        rejected(by("ann").contentType("text/plain").body("50").put(TIMEOUT));
+        rejected(by("root").contentType("text/plain").body("50").put(TIMEOUT));
         assertThat(store.list("")).singleElement().satisfies(it -> assertThat(it.value()).isEqualTo("2000"));
     }
 
@@ -141,7 +119,7 @@ class RequiredTrialsTest {
         // given a writer who must not, and a reason that is missing
         by("ben").contentType("text/plain").body("50").put(FEE + "?trial=none&comment=Because").then().statusCode(403)
                 .body("right", equalTo("admin"));
-        by("ann").contentType("text/plain").body("50").put(FEE + "?trial=none").then().statusCode(400)
+        by("root").contentType("text/plain").body("50").put(FEE + "?trial=none").then().statusCode(400)
                 .body("violations[0].field", equalTo("comment"));
 
         // nor can the writer leave out an application
@@ -150,25 +128,25 @@ class RequiredTrialsTest {
 
         // when an administrator gives one, then the history has it, and a retry returns the same result
         for (int attempt = 1; attempt <= 2; attempt++) {
-            by("ann").contentType("text/plain").header("Idempotency-Key", "outage").body("50")
+            by("root").contentType("text/plain").header("Idempotency-Key", "outage").body("50")
                     .put(FEE + "?trial=none&comment=The bank is down").then().statusCode(201)
                     .body("comment", equalTo("without a trial: The bank is down")).body("version", equalTo(1));
         }
-        by("ben").get(FEE + "/history").then().body("revisions[0].by", equalTo("ann")).body("revisions[0].comment",
+        by("ben").get(FEE + "/history").then().body("revisions[0].by", equalTo("root")).body("revisions[0].comment",
                 equalTo("without a trial: The bank is down"));
 
         // and all other writes accept one too
-        by("ann").contentType("application/json").body("{\"value\": \"51\", \"comment\": \"Still\"}").put(FEE + "?trial=none")
+        by("root").contentType("application/json").body("{\"value\": \"51\", \"comment\": \"Still\"}").put(FEE + "?trial=none")
                 .then().statusCode(200).body("comment", equalTo("without a trial: Still"));
-        by("ann").contentType("application/merge-patch+json").body("{\"shop.fee\": \"52\"}")
+        by("root").contentType("application/merge-patch+json").body("{\"shop.fee\": \"52\"}")
                 .patch(API + "properties?trial=none&comment=Still").then().statusCode(200);
-        by("ann").contentType("application/json")
+        by("root").contentType("application/json")
                 .body("{\"success\": [{\"name\": \"shop.fee\", \"value\": \"53\"}], \"comment\": \"Still\"}")
                 .post(API + "transactions?trial=none").then().statusCode(200);
-        by("ann").contentType("text/plain").header("If-Match", "*").body("shop.fee=54")
+        by("root").contentType("text/plain").header("If-Match", "*").body("shop.fee=54")
                 .post(API + "import?trial=none&comment=Still").then().statusCode(200);
-        by("ann").contentType("text/plain").body("55").put(FEE + "?trial=none&comment=Still&at=1h").then().statusCode(202);
-        by("ann").delete(FEE + "?trial=none&comment=Still").then().statusCode(200);
+        by("root").contentType("text/plain").body("55").put(FEE + "?trial=none&comment=Still&at=1h").then().statusCode(202);
+        by("root").delete(FEE + "?trial=none&comment=Still").then().statusCode(200);
         by("ben").get(FEE + "/history").then().body("revisions", hasSize(6)).body("revisions.comment.unique()",
                 equalTo(List.of("without a trial: Still", "without a trial: The bank is down")));
 

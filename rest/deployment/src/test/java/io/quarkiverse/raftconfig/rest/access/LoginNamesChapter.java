@@ -22,17 +22,17 @@ import jakarta.ws.rs.ext.Provider;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.quarkiverse.raftconfig.rest.LoginsTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.quarkus.security.identity.AuthenticationRequestContext;
 import io.quarkus.security.identity.IdentityProvider;
 import io.quarkus.security.identity.IdentityProviderManager;
 import io.quarkus.security.identity.SecurityIdentity;
 import io.quarkus.security.identity.SecurityIdentityAugmentor;
 import io.quarkus.security.identity.request.TokenAuthenticationRequest;
-import io.quarkus.test.QuarkusUnitTest;
 import io.quarkus.vertx.http.runtime.security.ChallengeData;
 import io.quarkus.vertx.http.runtime.security.HttpAuthenticationMechanism;
 import io.smallrye.config.ConfigMapping;
@@ -40,17 +40,8 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
 
 /** Ann may write all properties, except those with which she could change who may do what. */
-class LoginNamesTest {
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = Logins
-            .required(new QuarkusUnitTest(), Map.of("ann", "raft-config-write", "root", "raft-config-admin"))
-            .withApplicationRoot(
-                    jar -> jar.addClasses(Logins.class, Login.class, Directory.class, Settings.class, Settings.Users.class,
-                            Mechanism.class, Tokens.class, Filter.class, Accounts.class, Settings.Admin.class, Guests.class))
-            .overrideConfigKey("rabbitmq-host", "${broker.host:localhost}")
-            .overrideConfigKey("login.realm", "${company.name:acme}")
-            .overrideConfigKey("quarkus.raft-config.names.protected", "!login.greeting,!camel.*");
-
+@Chapter(of = LoginsTest.class)
+public class LoginNamesChapter {
     @ConfigMapping(prefix = "app")
     public interface Settings {
         /** The login does not read it. */

@@ -20,7 +20,6 @@ import jakarta.inject.Singleton;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.ConfigChanged;
@@ -30,17 +29,13 @@ import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.OnPrefix;
 import io.quarkiverse.raftconfig.OnProperty;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.quarkus.runtime.StartupEvent;
-import io.quarkus.test.QuarkusUnitTest;
 
 /** Every observer gets each change, even if others are slow or fail. */
-class ConfigEventsTest {
-    private static final int REMEMBERED = 20;
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(Listeners.class, Fragile.class, Slow.class))
-            .overrideRuntimeConfigKey("quarkus.raft-config.history.revisions", String.valueOf(REMEMBERED));
+@Chapter(of = LiveApplicationTest.class)
+public class ConfigEventsChapter {
+    static final int REMEMBERED = 20;
 
     @Inject
     ConfigStore store;
@@ -65,9 +60,9 @@ class ConfigEventsTest {
     @Test
     void eachTransactionIsToldOnceAndInOrder() {
         // when there are transactions of one and of several changes
-        long first = store.put("shop.discount", "0").revision();
+        long first = store.put("kiosk.discount", "0").revision();
         for (int i = 1; i < REMEMBERED; i++) {
-            store.apply(Changes.none().put("shop.discount", String.valueOf(i)).put("shop.other", "x"));
+            store.apply(Changes.none().put("kiosk.discount", String.valueOf(i)).put("kiosk.other", "x"));
         }
 
         // then all observers get each event with its changes, and can already read the new values
@@ -77,7 +72,7 @@ class ConfigEventsTest {
                 ConfigChanged event = heard.get(i);
                 assertThat(event.revision().revision()).isEqualTo(first + i);
                 assertThat(event.merged()).isFalse();
-                assertThat(requireNonNull(event.change("shop.discount").orElseThrow().after()).value())
+                assertThat(requireNonNull(event.change("kiosk.discount").orElseThrow().after()).value())
                         .isEqualTo(String.valueOf(i));
             }
         }
@@ -86,10 +81,10 @@ class ConfigEventsTest {
 
     @Test
     void aQualifierChoosesWhatIsHeardOf() {
-        long discount = store.put("shop.discount", "1").revision();
-        long name = store.put("shop.name", "Cups").revision();
+        long discount = store.put("kiosk.discount", "1").revision();
+        long name = store.put("kiosk.name", "Cups").revision();
         long other = store.put("other", "x").revision();
-        long both = store.apply(Changes.none().put("shop.discount", "2").put("other", "y")).revision();
+        long both = store.apply(Changes.none().put("kiosk.discount", "2").put("other", "y")).revision();
 
         await().atMost(ONE_MINUTE).untilAsserted(() -> {
             assertThat(revisions(listeners.all)).containsExactly(discount, name, other, both);
@@ -102,8 +97,8 @@ class ConfigEventsTest {
     void oneThatThrowsHarmsNobodyAndIsCalledAgain() {
         fragile.fails = true;
         try {
-            store.put("shop.discount", "1");
-            long last = store.put("shop.discount", "2").revision();
+            store.put("kiosk.discount", "1");
+            long last = store.put("kiosk.discount", "2").revision();
 
             await().atMost(ONE_MINUTE)
                     .until(() -> listeners.last(listeners.all) == last && listeners.last(listeners.async) == last);
@@ -116,19 +111,19 @@ class ConfigEventsTest {
     @Test
     void oneThatIsSlowerThanTheHistoryIsToldWhatHasChangedAltogether() {
         // given an observer that is still handling a change
-        store.apply(Changes.none().put("shop.discount", "0").put("gone", "x"));
+        store.apply(Changes.none().put("kiosk.discount", "0").put("gone", "x"));
         await().atMost(ONE_MINUTE)
                 .until(() -> slow.heard.size() > 0 && listeners.last(slow.heard) == store.snapshot().revision());
         slow.heard.clear();
         CountDownLatch busy = new CountDownLatch(1);
         slow.busy = busy;
-        long first = store.put("shop.discount", "1").revision();
+        long first = store.put("kiosk.discount", "1").revision();
         await().atMost(ONE_MINUTE).until(() -> slow.heard.size() == 1);
 
         // when there are more revisions than the history keeps
         store.delete("gone");
         for (int i = 2; i <= 2 * REMEMBERED; i++) {
-            long revision = store.put("shop.discount", String.valueOf(i)).revision();
+            long revision = store.put("kiosk.discount", String.valueOf(i)).revision();
             await().atMost(ONE_MINUTE).pollInterval(Duration.ofMillis(1))
                     .until(() -> listeners.last(listeners.all) == revision);
         }
@@ -143,8 +138,8 @@ class ConfigEventsTest {
         assertThat(merged.merged()).isTrue();
         assertThat(merged.revision().revision()).isEqualTo(last);
         assertThat(merged.revision().changes()).extracting(PropertyChange::toString)
-                .containsExactly("REMOVE gone", "UPDATE shop.discount");
-        assertThat(requireNonNull(merged.change("shop.discount").orElseThrow().before()).value()).isEqualTo("1");
+                .containsExactly("REMOVE gone", "UPDATE kiosk.discount");
+        assertThat(requireNonNull(merged.change("kiosk.discount").orElseThrow().before()).value()).isEqualTo("1");
     }
 
     @Test
@@ -171,7 +166,7 @@ class ConfigEventsTest {
         final List<Map.Entry<Integer, ConfigChanged>> tooEarly = new CopyOnWriteArrayList<>();
         volatile boolean started;
 
-        @ConfigProperty(name = "shop.discount", defaultValue = "0")
+        @ConfigProperty(name = "kiosk.discount", defaultValue = "0")
         LiveValue<Integer> live;
 
         void forget() {
@@ -187,7 +182,7 @@ class ConfigEventsTest {
         }
 
         void onChange(@Observes ConfigChanged event) {
-            event.change("shop.discount").ifPresent(change -> {
+            event.change("kiosk.discount").ifPresent(change -> {
                 int seen = live.get();
                 if (seen < Integer.parseInt(requireNonNull(change.after()).value())) {
                     tooEarly.add(Map.entry(seen, event));
@@ -200,11 +195,11 @@ class ConfigEventsTest {
             async.add(event);
         }
 
-        void onDiscount(@Observes @OnProperty("shop.discount") ConfigChanged event) {
+        void onDiscount(@Observes @OnProperty("kiosk.discount") ConfigChanged event) {
             discount.add(event);
         }
 
-        void onShop(@Observes @OnPrefix({ "shop.", "store." }) ConfigChanged event) {
+        void onShop(@Observes @OnPrefix({ "kiosk.", "store." }) ConfigChanged event) {
             shop.add(event);
         }
 
@@ -230,7 +225,7 @@ class ConfigEventsTest {
 
         void onChangeAsync(@ObservesAsync ConfigChanged event) {
             // The marker that precedes each test may arrive late.
-            if (fails && event.change("shop.discount").isPresent()) {
+            if (fails && event.change("kiosk.discount").isPresent()) {
                 failures.incrementAndGet();
                 throw new AssertionError("an error");
             }

@@ -15,20 +15,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.PlainApplicationTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 
 /** Transactions with conditions. */
-class TransactionsApiTest {
+@Chapter(of = PlainApplicationTest.class)
+public class TransactionsApiChapter {
     private static final String V1 = "/raft-config/v1";
     private static final String ONE = V1 + "/properties/{name}";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication();
 
     @Test
     void theConditionsDecideWhichChangesAreMade() {

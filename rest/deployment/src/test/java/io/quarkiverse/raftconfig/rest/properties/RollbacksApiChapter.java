@@ -13,24 +13,21 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.oneOf;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.ShortHistoryTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 
 /** Rollbacks to older revisions. */
-class RollbacksApiTest {
+@Chapter(of = ShortHistoryTest.class)
+public class RollbacksApiChapter {
     private static final String V1 = "/raft-config/v1";
     private static final String LIST = V1 + "/properties";
     private static final String ONE = LIST + "/{name}";
     private static final String ROLLBACKS = V1 + "/rollbacks";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
-            .overrideRuntimeConfigKey("quarkus.raft-config.history.revisions", "20");
 
     @Test
     void restoresOldValuesAsANewRevision() {

@@ -8,37 +8,30 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
-import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 
 import java.time.OffsetDateTime;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.ShortHistoryTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
 
 /** The history of properties, reads of older revisions, and differences between revisions. */
-class HistoryApiTest {
+@Chapter(of = ShortHistoryTest.class)
+public class HistoryApiChapter {
     private static final String V1 = "/raft-config/v1";
     private static final String LIST = V1 + "/properties";
     private static final String ONE = LIST + "/{name}";
     private static final String HISTORY = ONE + "/history";
     private static final String REVISIONS = V1 + "/revisions";
     private static final String DIFF = V1 + "/diff";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
-            .overrideRuntimeConfigKey("quarkus.raft-config.history.revisions", "20");
 
     @Test
     void showsTheHistoryOfAProperty() {
@@ -113,23 +106,6 @@ class HistoryApiTest {
         put("pages.c", "1", null);
         given().queryParam("limit", 2).queryParam("prefix", "pages.").queryParam("after", next).get(REVISIONS).then()
                 .statusCode(200).body("revisions.revision", contains(written.get(0))).body("next", nullValue());
-    }
-
-    @Test
-    @Tag("thorough")
-    void aPageOfManySmallChangesEndsEarly() {
-        // given revisions of thousands of changes, each to a value of one letter
-        String prefix = "many." + "x".repeat(200) + ".";
-        for (int i = 0; i < 4; i++) {
-            String value = String.valueOf(i);
-            String file = IntStream.range(0, 5_000).mapToObj(it -> prefix + it + "=" + value).collect(Collectors.joining("\n"));
-            given().contentType(ContentType.TEXT).header("If-Match", given().get(LIST).header("ETag")).body(file)
-                    .queryParam("timeout", "60s").post(V1 + "/import").then().statusCode(200);
-        }
-
-        // when all are requested at once, then they come in several pages
-        given().queryParam("limit", 1000).queryParam("prefix", prefix).get(REVISIONS).then().statusCode(200)
-                .body("revisions", hasSize(lessThan(4))).body("next", notNullValue());
     }
 
     @Test

@@ -11,46 +11,21 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.rest.LoginsTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.quarkus.arc.Unremovable;
-import io.quarkus.builder.Version;
-import io.quarkus.maven.dependency.Dependency;
-import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.path.json.JsonPath;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
 /** The values of properties that the application declares and nobody has stored. */
 @Tag("thorough")
-class OtherValuesTest {
+@Chapter(of = LoginsTest.class)
+public class OtherValuesChapter {
     private static final String EFFECTIVE = "/raft-config/v1/nodes/a/effective";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(Terms.class, Pool.class).addAsResource(new StringAsset("""
-                    terms.of-file=20
-                    terms.link=${terms.secret-link}
-                    terms.secret-link=canary-1
-                    terms.password=canary-2
-                    terms.undeclared=canary-3
-                    terms.tags[0]=a
-                    terms.tags[1]=b
-                    """), "application.properties"))
-            .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-elytron-security-properties-file",
-                    Version.getVersion())))
-            .overrideRuntimeConfigKey("quarkus.raft-config.node-id", "a")
-            .overrideConfigKey("quarkus.raft-config.rest.security", "required")
-            .overrideConfigKey("quarkus.http.auth.basic", "true")
-            .overrideConfigKey("quarkus.security.users.embedded.enabled", "true")
-            .overrideConfigKey("quarkus.security.users.embedded.plain-text", "true")
-            .overrideConfigKey("quarkus.security.users.embedded.users.reader", "r")
-            .overrideConfigKey("quarkus.security.users.embedded.roles.reader", "raft-config-read")
-            .overrideConfigKey("quarkus.security.users.embedded.users.admin", "a")
-            .overrideConfigKey("quarkus.security.users.embedded.roles.admin", "raft-config-admin");
 
     /** Declares the others. */
     @Unremovable
@@ -100,7 +75,7 @@ class OtherValuesTest {
     }
 
     private static Map<String, Map<String, Object>> valuesFor(String user, String prefix) {
-        String json = given().auth().preemptive().basic(user, user.substring(0, 1)).queryParam("prefix", prefix).get(EFFECTIVE)
+        String json = given().auth().preemptive().basic(user, user).queryParam("prefix", prefix).get(EFFECTIVE)
                 .then().statusCode(200).extract().asString();
         assertThat(json).doesNotContain("canary");
         List<Map<String, Object>> all = JsonPath.from(json).getList("notStored");
@@ -109,7 +84,7 @@ class OtherValuesTest {
 
     @Test
     void showTheSourceAndNeverASecretOrWhatAnExpressionRefersTo() {
-        Map<String, Map<String, Object>> terms = valuesFor("reader", "terms.");
+        Map<String, Map<String, Object>> terms = valuesFor("rae", "terms.");
 
         assertThat(terms.keySet()).containsExactlyInAnyOrder("terms.of-code", "terms.of-file", "terms.of-process", "terms.link",
                 "terms.password", "terms.tags", "terms.tags[0]", "terms.tags[1]", "terms.secret-link");
@@ -120,12 +95,12 @@ class OtherValuesTest {
         assertThat(terms.get("terms.link")).containsEntry("value", "${terms.secret-link}");
         assertThat(terms.get("terms.password")).containsEntry("value", null).containsEntry("masked", true);
         assertThat(terms.get("terms.tags[1]")).containsEntry("value", "b");
-        assertThat(valuesFor("reader", "pool.").get("pool.size")).containsEntry("value", "5");
+        assertThat(valuesFor("rae", "pool.").get("pool.size")).containsEntry("value", "5");
     }
 
     @Test
     void showWhatANewElementOfAMapHasWithoutBeingStored() {
-        Map<String, Map<String, Object>> parts = valuesFor("reader", "pool.limits.\"a.b\".");
+        Map<String, Map<String, Object>> parts = valuesFor("rae", "pool.limits.\"a.b\".");
 
         assertThat(parts.keySet()).containsExactlyInAnyOrder("pool.limits.\"a.b\".soft", "pool.limits.\"a.b\".hard");
         assertThat(parts.get("pool.limits.\"a.b\".soft")).containsEntry("value", "7");
@@ -136,49 +111,50 @@ class OtherValuesTest {
     void thoseOfTheEnvironmentAreForAdministrators() {
         System.setProperty("terms.of-process", "30");
         try {
-            assertThat(valuesFor("reader", "terms.of-p").get("terms.of-process")).containsEntry("value", null)
+            assertThat(valuesFor("rae", "terms.of-p").get("terms.of-process")).containsEntry("value", null)
                     .containsEntry("masked", true).containsEntry("ordinal", 400);
-            assertThat(valuesFor("admin", "terms.of-p").get("terms.of-process")).containsEntry("value", "30");
+            assertThat(valuesFor("root", "terms.of-p").get("terms.of-process")).containsEntry("value", "30");
 
             // and the same holds if the value overrides a stored one
-            given().auth().preemptive().basic("admin", "a").contentType("text/plain").body("40")
+            given().auth().preemptive().basic("root", "root").contentType("text/plain").body("40")
                     .put("/raft-config/v1/properties/terms.of-process").then().statusCode(201);
-            assertThat(shadow("reader")).containsEntry("value", null).containsEntry("masked", true);
-            assertThat(shadow("admin")).containsEntry("value", "30");
+            assertThat(shadow("rae")).containsEntry("value", null).containsEntry("masked", true);
+            assertThat(shadow("root")).containsEntry("value", "30");
         } finally {
             System.clearProperty("terms.of-process");
+            given().auth().preemptive().basic("root", "root").delete("/raft-config/v1/properties/terms.of-process");
         }
     }
 
     @Test
     void aStoredPropertyShowsWhatWouldBeThereWithoutIt() {
-        given().auth().preemptive().basic("admin", "a").contentType("text/plain").body("40")
+        given().auth().preemptive().basic("root", "root").contentType("text/plain").body("40")
                 .put("/raft-config/v1/properties/terms.of-file").then().statusCode(201);
 
-        Map<String, Object> deployed = given().auth().preemptive().basic("reader", "r").queryParam("prefix", "terms.of-f")
+        Map<String, Object> deployed = given().auth().preemptive().basic("rae", "rae").queryParam("prefix", "terms.of-f")
                 .get(EFFECTIVE).then().statusCode(200).extract().jsonPath().getMap("properties[0].deployed");
         assertThat(deployed).containsEntry("value", "20").extractingByKey("source").asString()
                 .contains("application.properties");
 
-        given().auth().preemptive().basic("admin", "a").delete("/raft-config/v1/properties/terms.of-file").then()
+        given().auth().preemptive().basic("root", "root").delete("/raft-config/v1/properties/terms.of-file").then()
                 .statusCode(200);
     }
 
     @Test
     void aValueForAProfileIsFoundByTheNameForWhichTheApplicationAsks() {
         String name = "%test.terms.of-file";
-        given().auth().preemptive().basic("admin", "a").contentType("text/plain").body("50")
+        given().auth().preemptive().basic("root", "root").contentType("text/plain").body("50")
                 .put("/raft-config/v1/properties/{name}", name).then().statusCode(201);
 
-        assertThat(valuesFor("reader", "terms.of-f").get("terms.of-file")).containsEntry("storedAs", name)
+        assertThat(valuesFor("rae", "terms.of-f").get("terms.of-file")).containsEntry("storedAs", name)
                 .doesNotContainKey("value");
 
-        given().auth().preemptive().basic("admin", "a").delete("/raft-config/v1/properties/{name}", name).then()
+        given().auth().preemptive().basic("root", "root").delete("/raft-config/v1/properties/{name}", name).then()
                 .statusCode(200);
     }
 
     private static Map<String, Object> shadow(String user) {
-        return given().auth().preemptive().basic(user, user.substring(0, 1)).queryParam("prefix", "terms.of-p").get(EFFECTIVE)
+        return given().auth().preemptive().basic(user, user).queryParam("prefix", "terms.of-p").get(EFFECTIVE)
                 .then().statusCode(200).extract().jsonPath().getMap("properties[0].shadowedBy");
     }
 }

@@ -17,25 +17,22 @@ import jakarta.inject.Inject;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.ConfigStore;
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.PlainApplicationTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
 /** Files that would empty the store, wipe a secret, or give values to the wrong profile. */
-class HarmfulImportsTest {
+@Chapter(of = PlainApplicationTest.class)
+public class HarmfulImportsChapter {
     private static final Map<String, String> STORED = Map.of("shop.name", "Cups", "shop.town", "Ulm", "shop.token", "canary");
     private static final List<String> FORMATS = List.of("properties", "yaml", "json");
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(Imports.class, Banks.class, Banks.Bank.class));
 
     @Inject
     ConfigStore store;

@@ -5,19 +5,14 @@ import static org.hamcrest.Matchers.hasSize;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.OtherExtensionsTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 
 /** Applications turn off single health checks by the names of their classes. */
 @Tag("thorough")
-class OneHealthCheckTest {
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withEmptyApplication()
-            .overrideRuntimeConfigKey("quarkus.smallrye-health.check.\""
-                    + "io.quarkiverse.raftconfig.health.RaftConfigReadinessCheck\".enabled", "false");
-
+@Chapter(of = OtherExtensionsTest.class)
+public class OneHealthCheckChapter {
     @Test
     void canBeTurnedOff() {
         when().get("/q/health/ready").then().statusCode(200).body("checks", hasSize(0));

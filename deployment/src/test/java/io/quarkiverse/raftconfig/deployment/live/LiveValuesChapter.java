@@ -17,20 +17,14 @@ import jakarta.inject.Singleton;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 
 /** Suppliers and lookups return changes immediately. */
-class LiveValuesTest {
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClass(Greeter.class))
-            .overrideConfigKey("greeting", "from the file")
-            .overrideConfigKey("limits.base", "1");
-
+@Chapter(of = LiveApplicationTest.class)
+public class LiveValuesChapter {
     @Inject
     ConfigStore store;
 

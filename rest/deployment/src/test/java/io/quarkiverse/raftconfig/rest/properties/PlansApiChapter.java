@@ -20,20 +20,18 @@ import java.util.Map;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.PlainApplicationTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.response.ValidatableResponse;
 
 /** Changes that begin later or end by themselves, over HTTP. */
-class PlansApiTest {
+@Chapter(of = PlainApplicationTest.class)
+public class PlansApiChapter {
     private static final String API = "/raft-config/v1/";
     private static final String PROPERTY = API + "properties/{name}";
     private static final String PLAN = API + "plans/{name}";
     private static final String CHRISTMAS = "2926-12-24T18:00:00Z";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication();
 
     @AfterEach
     void forget() {
@@ -120,7 +118,7 @@ class PlansApiTest {
         given().contentType("text/plain").body("1").queryParam("at", CHRISTMAS).put(PROPERTY, "party").then().statusCode(202);
 
         // then each revision is there, without the names under which these are stored
-        for (String path : List.of("properties", "revisions", "export?format=json", "diff?from=" + before, "effective",
+        for (String path : List.of("properties", "revisions?limit=2", "export?format=json", "diff?from=" + before, "effective",
                 "revisions/" + (before + 1), "revisions/" + (before + 2))) {
             String body = when().get(API + path).then().extract().asString();
             assertThat(body).as(path).doesNotContain("%");

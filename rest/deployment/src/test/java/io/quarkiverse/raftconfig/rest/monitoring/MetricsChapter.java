@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -14,15 +13,14 @@ import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkus.builder.Version;
-import io.quarkus.maven.dependency.Dependency;
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.OtherExtensionsTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 
 /** An application with a registry has the metrics that {@code docs/metrics.md} lists. */
 @Tag("thorough")
-class MetricsTest {
+@Chapter(of = OtherExtensionsTest.class)
+public class MetricsChapter {
     private static final Path PAGE = Path.of("../../docs/metrics.md");
     private static final Pattern DOCUMENTED = Pattern.compile("`(raft\\.config\\.[a-z.]+)`(?=[^|]*\\| )");
     private static final Pattern SCRAPED = Pattern.compile(
@@ -31,12 +29,6 @@ class MetricsTest {
     /** Those that a cluster of one without certificate files does not have. */
     private static final Set<String> OF_OTHERS = Set.of("raft.config.peer.round.trip", "raft.config.peer.lag",
             "raft.config.certificate.remaining");
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withEmptyApplication()
-            .setForcedDependencies(List.of(
-                    Dependency.of("io.quarkus", "quarkus-micrometer-registry-prometheus", Version.getVersion())));
 
     private static String scraped() {
         return given().get("/q/metrics").then().statusCode(200).extract().asString();

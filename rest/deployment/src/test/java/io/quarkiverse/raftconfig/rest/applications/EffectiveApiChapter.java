@@ -16,19 +16,16 @@ import java.util.List;
 import jakarta.inject.Inject;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.ConfigStore;
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.PlainApplicationTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.smallrye.config.SmallRyeConfig;
 
 /** Which replicated properties the application on a node uses. */
-class EffectiveApiTest {
+@Chapter(of = PlainApplicationTest.class)
+public class EffectiveApiChapter {
     private static final String API = "/raft-config/v1/";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
-            .overrideRuntimeConfigKey("quarkus.raft-config.node-id", "a");
 
     @Inject
     ConfigStore store;

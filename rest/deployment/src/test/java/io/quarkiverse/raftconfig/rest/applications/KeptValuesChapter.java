@@ -18,19 +18,17 @@ import jakarta.ws.rs.ext.Provider;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.PlainApplicationTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.path.json.JsonPath;
 
 /** Also without the setting {@code live}, a response names the places that don't get the new value. */
-class KeptValuesTest {
+@Chapter(of = PlainApplicationTest.class)
+public class KeptValuesChapter {
     private static final String API = "/raft-config/v1/";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication();
 
     @Inject
     Sign sign;
@@ -46,7 +44,8 @@ class KeptValuesTest {
 
         assertThat(sign.text).isEqualTo("old");
         assertThat(sign.newestText.get()).isEqualTo("new");
-        assertThat(get(API + "status").jsonPath().getInt("restartPending")).isEqualTo(1);
+        assertThat(get(API + "nodes/a/effective?prefix=sign.").jsonPath().getList("restartPending.name"))
+                .containsExactly("sign.text");
     }
 
     @Test

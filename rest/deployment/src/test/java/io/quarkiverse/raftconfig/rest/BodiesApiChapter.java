@@ -17,13 +17,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.RestAssured;
 
 /** Limits of request bodies, with {@code Content-Length} and in chunks. */
-class BodiesApiTest {
+@Chapter(of = PlainApplicationTest.class)
+public class BodiesApiChapter {
     private static final String LIST = "/raft-config/v1/properties";
     private static final String RESTORE = "/raft-config/v1/restore";
     /** A value of 64 KiB with every byte escaped in JSON, and the rest of the body. */
@@ -32,9 +32,6 @@ class BodiesApiTest {
     private static final int WRITE_BYTES_MAX = 6 * (1 << 20) + 16_384;
     /** The default limit of Quarkus. */
     private static final int SERVER_BYTES_MAX = 10 << 20;
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication();
 
     /** A client that sends exactly the given text. */
     private static final class Talk implements AutoCloseable {

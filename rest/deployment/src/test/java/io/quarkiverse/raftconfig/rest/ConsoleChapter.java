@@ -20,21 +20,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.RestAssured;
 
 /** The web console is a page next to the API. */
-class ConsoleTest {
+@Chapter(of = PlainApplicationTest.class)
+public class ConsoleChapter {
     private static final String PAGE = "/raft-config/";
     private static final Pattern IMPORT = Pattern
             .compile("(?:from|import|src=|href=)\\s*[\"']([\\w./-]+\\.(?:js|css|svg))[\"']");
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
-            .overrideRuntimeConfigKey("quarkus.http.proxy.proxy-address-forwarding", "true")
-            .overrideRuntimeConfigKey("quarkus.http.proxy.enable-forwarded-host", "true");
 
     @Test
     void isOnePageWithAllThatItLoads() {

@@ -28,9 +28,9 @@ import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.PlainApplicationTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.RestAssured;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
@@ -38,14 +38,12 @@ import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 
 /** The methods, headers and problems of {@code /properties}. */
-class PropertiesApiTest {
+@Chapter(of = PlainApplicationTest.class)
+public class PropertiesApiChapter {
     private static final String LIST = "/raft-config/v1/properties";
     private static final String MERGE_PATCH = "application/merge-patch+json";
     private static final String ONE = LIST + "/{name}";
     private static final String IMPORT = "/raft-config/v1/import";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication();
 
     @Test
     void aPropertyIsCreatedReadReplacedAndRemoved() {
@@ -343,7 +341,7 @@ class PropertiesApiTest {
         problem(json("{}").put(LIST).then(), 405, "method-not-allowed");
         problem(json("{}").post(ONE, "a").then(), 405, "method-not-allowed");
         problem(given().put("/raft-config/v1/status").then(), 405, "method-not-allowed");
-        for (String path : List.of("", "/nothing", "/properties/a/history", "/status/x")) {
+        for (String path : List.of("", "/nothing", "/properties/never/history", "/status/x")) {
             problem(given().get("/raft-config/v1" + path).then(), 404, "not-found");
         }
         problem(given().put("/raft-config/v1/nothing").then(), 404, "not-found");

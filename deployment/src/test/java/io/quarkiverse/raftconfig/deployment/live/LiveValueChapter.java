@@ -17,9 +17,7 @@ import jakarta.validation.constraints.Max;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.MDC;
-import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.ConfigSnapshot;
@@ -30,29 +28,15 @@ import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.Unremovable;
-import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
 /** Live values return the current value for every type. */
-class LiveValueTest {
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(Shop.class, Terms.class, Till.class)
-                    .addAsResource(new StringAsset("""
-                            shop.name=Cups
-                            shop.sign=${shop.name} & Saucers
-                            shop.fixed=file
-                            shop.rate=${currency.rate:1}
-                            shop.stock.saucer=1
-                            %test.shop.profiled=file
-                            terms.discount=5
-                            terms.delivery.days=3
-                            """), "application.properties"))
-            .overrideRuntimeConfigKey("shop.fixed", "from above");
-
+@Chapter(of = LiveApplicationTest.class)
+public class LiveValueChapter {
     @Inject
     ConfigStore store;
 

@@ -8,20 +8,16 @@ import static org.awaitility.Durations.ONE_MINUTE;
 import jakarta.inject.Inject;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.quarkiverse.raftconfig.ConfigStore;
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.PlainApplicationTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 
 /** The health checks. */
-class HealthTest {
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withEmptyApplication()
-            .overrideRuntimeConfigKey("quarkus.raft-config.node-id", "node-1");
-
+@Chapter(of = PlainApplicationTest.class)
+public class HealthChapter {
     @Inject
     ConfigStore store;
 
@@ -48,9 +44,9 @@ class HealthTest {
                             "status": "UP",
                             "data": {
                                 "checks": "%s",
-                                "nodeId": "node-1",
+                                "nodeId": "a",
                                 "role": "LEADER",
-                                "leader": "node-1",
+                                "leader": "a",
                                 "term": 0,
                                 "commitIndex": 0,
                                 "lastApplied": 0,

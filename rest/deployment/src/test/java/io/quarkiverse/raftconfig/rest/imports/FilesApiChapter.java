@@ -22,12 +22,12 @@ import jakarta.inject.Inject;
 import org.eclipse.microprofile.config.spi.Converter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.quarkiverse.raftconfig.ConfigStore;
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.ShortHistoryTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.config.EncoderConfig;
 import io.restassured.config.RestAssuredConfig;
 import io.restassured.response.Response;
@@ -38,19 +38,14 @@ import io.smallrye.config.WithConverter;
 import io.smallrye.config.WithDefault;
 
 /** Exports and imports of property files. */
-class FilesApiTest {
+@Chapter(of = ShortHistoryTest.class)
+public class FilesApiChapter {
     private static final String V1 = "/raft-config/v1";
     private static final String LIST = V1 + "/properties";
     private static final String ONE = LIST + "/{name}";
     private static final String EXPORT = V1 + "/export";
     private static final String IMPORT = V1 + "/import";
     private static final String YAML = "application/yaml";
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(Checked.class, Meanwhile.class))
-            .overrideRuntimeConfigKey("quarkus.raft-config.limits.import-size", "100K")
-            .overrideRuntimeConfigKey("quarkus.raft-config.history.revisions", "20");
 
     @Inject
     Checked checked;

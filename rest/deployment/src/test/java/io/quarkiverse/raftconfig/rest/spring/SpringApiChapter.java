@@ -23,31 +23,21 @@ import jakarta.inject.Inject;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.ConfigStore;
-import io.quarkiverse.raftconfig.rest.access.Logins;
-import io.quarkus.test.QuarkusUnitTest;
+import io.quarkiverse.raftconfig.rest.LoginsTest;
+import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.RestAssured;
 import io.restassured.response.ValidatableResponse;
 
 /** What applications without this extension get at {@code /spring}. */
-class SpringApiTest {
+@Chapter(of = LoginsTest.class)
+public class SpringApiChapter {
     private static final String SPRING = "application/vnd.spring-cloud.config-server.v2+json";
-    private static final Map<String, String> USERS = Map.of("ann", "raft-config-write", "kim", "kims", "bot", "bots");
-
-    @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = application();
 
     @Inject
     ConfigStore store;
-
-    private static QuarkusUnitTest application() {
-        return Logins.required(new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClass(Logins.class)), USERS)
-                .overrideRuntimeConfigKey("quarkus.raft-config.rights.prefixes.\"fees.\".read", "kims,bots")
-                .overrideRuntimeConfigKey("quarkus.raft-config.rights.prefixes.\"%prod.fees.\".read", "kims");
-    }
 
     @AfterEach
     void forget() {
