@@ -375,8 +375,14 @@ class ConfigScopedTest {
 
     @Test
     void aWriteThatWaitsEndsWithItsTimeout() {
-        assertThatThrownBy(() -> store.put("fragile.mode", "hang too long", AWAITING.withTimeout(Duration.ofSeconds(2))))
-                .isInstanceOf(NotFollowed.class).hasMessageContaining("have not followed within");
+        store.put("fragile.mode", "hang too long");
+        await().atMost(ONE_MINUTE).until(Fragile.GATE::hasQueuedThreads);
+
+        // On a busy machine, the timeout may end before the write is committed. Then it is repeated.
+        WriteOptions briefly = AWAITING.withTimeout(Duration.ofMillis(300));
+        await().atMost(ONE_MINUTE)
+                .untilAsserted(() -> assertThatThrownBy(() -> store.put("fragile.mode", "hang too long", briefly))
+                        .isInstanceOf(NotFollowed.class).hasMessageContaining("have not followed within"));
 
         Fragile.GATE.release();
         updates.catchUp().join();

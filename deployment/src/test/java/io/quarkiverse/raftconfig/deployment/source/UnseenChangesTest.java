@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.deployment.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
 
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,7 @@ class UnseenChangesTest {
         store.put("shop.greeting", "Hello");
 
         assertThat(config.getOptionalValue("shop.greeting", String.class)).isEmpty();
-        await().during(Duration.ofMillis(500)).until(listener.heard::isEmpty);
+        await().atMost(ONE_MINUTE).during(Duration.ofMillis(500)).until(listener.heard::isEmpty);
     }
 
     @Singleton

@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 import jakarta.inject.Inject;
 
@@ -14,12 +17,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** In an application, the leader makes planned changes on time. */
 @Tag("thorough")
 class PlannedChangesTest {
+    private static final String DISCOUNT = "shop.discount-percent";
+
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
             .withEmptyApplication();
@@ -32,19 +38,35 @@ class PlannedChangesTest {
 
     @Test
     void aChangeBeginsAndEndsByItself() {
-        store.put("shop.discount-percent", "5");
-        Instant begin = Instant.now().plusSeconds(5);
-        store.put("shop.discount-percent", "20", WriteOptions.DEFAULTS.withAt(begin).withUntil(begin.plusSeconds(5)));
-        assertThat(discount()).isEqualTo(5);
+        // given a value that begins soon and ends later
+        store.put(DISCOUNT, "5");
+        Instant begin = planSoon(
+                soon -> store.put(DISCOUNT, "20", WriteOptions.DEFAULTS.withAt(soon).withUntil(soon.plusSeconds(3600))));
 
+        // then it is written at its time, and its end is still planned
         await().atMost(ONE_MINUTE).until(() -> discount() == 20);
-        assertThat(Instant.now()).isAfterOrEqualTo(begin);
+        assertThat(store.history(DISCOUNT).get(0).at()).isAfterOrEqualTo(begin.truncatedTo(ChronoUnit.MILLIS));
+        assertThat(store.planned("")).hasSize(1);
+
+        // when it gets an end that is near
+        Instant end = planSoon(soon -> store.put(DISCOUNT, "30", WriteOptions.DEFAULTS.withUntil(soon)));
+
+        // then the first value returns at that time
         await().atMost(ONE_MINUTE).until(() -> discount() == 5);
-        assertThat(Instant.now()).isAfterOrEqualTo(begin.plusSeconds(5));
+        assertThat(store.history(DISCOUNT).get(0).at()).isAfterOrEqualTo(end.truncatedTo(ChronoUnit.MILLIS));
         assertThat(store.planned("")).isEmpty();
     }
 
+    /** Returns the time that the store has accepted. On a busy machine, it may be over before the write is checked. */
+    private static Instant planSoon(Consumer<Instant> write) {
+        return await().atMost(ONE_MINUTE).ignoreException(Refused.class).until(() -> {
+            Instant soon = Instant.now().plusSeconds(2);
+            write.accept(soon);
+            return soon;
+        }, Objects::nonNull);
+    }
+
     private int discount() {
-        return config.getValue("shop.discount-percent", int.class);
+        return config.getValue(DISCOUNT, int.class);
     }
 }

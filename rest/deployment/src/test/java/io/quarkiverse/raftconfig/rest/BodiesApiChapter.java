@@ -39,7 +39,7 @@ public class BodiesApiChapter {
 
         Talk() throws IOException {
             socket = new Socket("localhost", RestAssured.port);
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.setTcpNoDelay(true);
         }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 import org.awaitility.Awaitility;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.restassured.RestAssured;
 import io.restassured.specification.RequestSpecification;
@@ -35,7 +36,9 @@ public final class Replica implements AutoCloseable {
     public static Replica run(Path jar, Path directory, Map<String, String> environment, Map<String, String> systemProperties) {
         int port = Ports.free();
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dquarkus.http.host=127.0.0.1",
+                "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                "-D" + TimeLimits.FACTOR_PROPERTY + "=" + TimeLimits.ofThisProcess().factor(),
+                "-Dquarkus.http.host=127.0.0.1",
                 "-Dquarkus.http.port=" + port));
         systemProperties.forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(List.of("-jar", jar.toString()));

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.rest.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Durations.ONE_MINUTE;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -152,7 +153,8 @@ class OnePersonTest {
                 }
                 String last = "last." + start;
                 by(replica, "ann").contentType("text/plain").body("1").put(API + "properties/" + last).then().statusCode(201);
-                Awaitility.await().untilAsserted(() -> assertThat(replica.output()).contains("ann: put " + last));
+                Awaitility.await().atMost(ONE_MINUTE)
+                        .untilAsserted(() -> assertThat(replica.output()).contains("ann: put " + last));
             }
         }
         System.out.printf("seed %d: responses by status %s, %d trials, %d approvals that changed settings%n", seed, statuses,

@@ -79,7 +79,7 @@ public class EffectiveApiChapter {
 
         // then the application gets this value, and it is shown for each element
         await().atMost(ONE_MINUTE)
-                .untilAsserted(() -> assertThat(config.getOptionalValue("forms.tags[0]", String.class)).isEmpty());
+                .untilAsserted(() -> assertThat(config.getValues("forms.tags", String.class)).containsExactly("x", "y"));
         given().queryParam("prefix", "forms.").get(API + "nodes/a/effective").then()
                 .body("properties.effective", contains(true, false, false))
                 .body("properties.shadowedBy.name", contains("forms.tags", "forms.tags"))

@@ -4,6 +4,7 @@ import static io.restassured.RestAssured.get;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
 
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ class RestartPendingTest {
 
         // when it is removed again, then only the second one does
         store.delete("greeting");
-        await().untilAsserted(() -> assertThat(pending("greeting"))
+        await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(pending("greeting"))
                 .isEqualTo(Map.of("greeting", List.of(Idle.class.getName() + "#greeting"))));
 
         // and a third value leaves both behind
@@ -133,9 +134,9 @@ class RestartPendingTest {
     private void put(String name, String value) {
         String mark = UUID.randomUUID().toString();
         store.apply(Changes.none().put(name, value).put("seller-live", mark));
-        await().until(() -> reader.mark.get().equals(mark));
+        await().atMost(ONE_MINUTE).until(() -> reader.mark.get().equals(mark));
         store.put("seller-live", "after");
-        await().until(() -> reader.mark.get().equals("after"));
+        await().atMost(ONE_MINUTE).until(() -> reader.mark.get().equals("after"));
     }
 
     private static Map<String, List<String>> pending(String prefix) {

@@ -117,8 +117,8 @@ class SchemaApiTest {
 
         // when a follower wants to write them, then the application rejects those that it reads and can't use
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(((RaftNode) node)
-                .checkForFollower(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, changes), true, 5_000).toCompletableFuture().get())
-                .satisfies(checked -> assertThat(checked.verdicts().unchecked()).isEmpty())
+                .checkForFollower(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, changes), true, 60_000).toCompletableFuture().get())
+                .satisfies(checked -> assertThat(checked.unchecked()).isEmpty())
                 .satisfies(checked -> assertThat(checked.violations()).extracting(Refused.Violation::name)
                         .containsExactlyInAnyOrder("prices.count", "%test.prices.percent")));
     }

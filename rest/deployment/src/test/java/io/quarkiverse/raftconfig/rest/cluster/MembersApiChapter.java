@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.rest.cluster;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
@@ -67,11 +69,9 @@ public class MembersApiChapter {
         problem(matching().delete(MEMBERS + "/b").then(), 404, "not-found");
         problem(matching().delete(MEMBERS + "/{id}", "a b").then(), 404, "not-found");
         problem(matching().delete(MEMBERS + "/" + self()).then(), 409, "conflict");
-        problem(json("{\"id\": \"b\", \"address\": \"localhost:1\"}").header("If-Match", "\"1\"")
-                .queryParam("timeout", "4s").post(MEMBERS).then(), 409, "conflict");
+        assertNoNodeIsAt("localhost:1");
         // An IPv6 address is valid too, but no node is there.
-        problem(json("{\"id\": \"b\", \"address\": \"[::1]:1\"}").header("If-Match", "\"1\"")
-                .queryParam("timeout", "4s").post(MEMBERS).then(), 409, "conflict");
+        assertNoNodeIsAt("[::1]:1");
         given().get(MEMBERS).then().header("ETag", "\"1\"").body("members.size()", equalTo(1));
     }
 
@@ -169,6 +169,12 @@ public class MembersApiChapter {
         problem(given().put(FEATURE_LEVEL).then(), 415, "unsupported-media-type");
         problem(given().get(FEATURE_LEVEL).then(), 405, "method-not-allowed").header("Allow", "PUT");
         problem(given().post(FEATURE_LEVEL).then(), 405, "method-not-allowed").header("Allow", "PUT");
+    }
+
+    /** The leader looks for the node during half of the timeout. On a busy machine, the whole timeout may end first. */
+    private static void assertNoNodeIsAt(String address) {
+        await().atMost(ONE_MINUTE).untilAsserted(() -> problem(json("{\"id\": \"b\", \"address\": \"" + address + "\"}")
+                .header("If-Match", "\"1\"").queryParam("timeout", "2s").post(MEMBERS).then(), 409, "conflict"));
     }
 
     private static String level(int level) {

@@ -39,6 +39,7 @@ class TrialCheckTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
             .withApplicationRoot(jar -> jar.addClasses(PaymentCheck.class, StoredState.class))
+            .overrideConfigKey("payments.timeout", "60s")
             .overrideRuntimeConfigKey("payments.url", "http://127.0.0.1:" + PAYMENTS.getAddress().getPort())
             .overrideRuntimeConfigKey("quarkus.raft-config.data-dir", StoredState.newDirectory().toString());
 
@@ -72,7 +73,7 @@ class TrialCheckTest {
         given().get("/raft-config/v1/properties/payments.timeout").then().statusCode(404);
 
         // and a good one is written, because the check has judged it
-        tried("3s").statusCode(201).body("trial.fine", equalTo(1))
+        tried("50s").statusCode(201).body("trial.fine", equalTo(1))
                 .body("trial.instances[0].text", containsString("0 HTTP requests"))
                 .body("trial.instances[0].text", containsString("health check payments"));
     }

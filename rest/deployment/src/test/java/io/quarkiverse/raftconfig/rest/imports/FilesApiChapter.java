@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.rest.imports;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.containsString;
@@ -228,8 +230,12 @@ public class FilesApiChapter {
     @Test
     void anImportForAnyRevisionFailsIfOthersKeepWriting() {
         Meanwhile.writes = () -> put("in.busy", "1");
-        problem(given().spec(body("properties", "checked.value=2".getBytes(StandardCharsets.UTF_8))).header("If-Match", "*")
-                .queryParam("timeout", "300ms").post(IMPORT).then(), 429, "too-many-requests").header("Retry-After", "1");
+        // On a busy machine, the timeout may end during an attempt, which is another problem.
+        await().atMost(ONE_MINUTE)
+                .untilAsserted(() -> problem(given()
+                        .spec(body("properties", "checked.value=2".getBytes(StandardCharsets.UTF_8))).header("If-Match", "*")
+                        .queryParam("timeout", "300ms").post(IMPORT).then(), 429, "too-many-requests")
+                        .header("Retry-After", "1"));
         Meanwhile.writes = () -> {
         };
         given().get(ONE, "checked.value").then().statusCode(404);

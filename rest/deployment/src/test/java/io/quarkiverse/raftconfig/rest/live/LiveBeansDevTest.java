@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.live;
 import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.when;
 import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
 import static org.hamcrest.Matchers.equalTo;
 
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -37,6 +38,6 @@ class LiveBeansDevTest {
 
     private static void change(String value, String expected) {
         given().body(value).put("/config/sign").then().statusCode(204);
-        await().untilAsserted(() -> when().get("/signs").then().body(equalTo(expected)));
+        await().atMost(ONE_MINUTE).untilAsserted(() -> when().get("/signs").then().body(equalTo(expected)));
     }
 }

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.live;
 import static io.restassured.RestAssured.when;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
 import static org.hamcrest.Matchers.equalTo;
 
 import java.util.List;
@@ -46,7 +47,7 @@ class UnchangedResourcesTest {
 
         store.apply(Changes.none().put(name, "new"));
 
-        await().untilAsserted(() -> when().get("/" + name).then().body(equalTo("new")));
+        await().atMost(ONE_MINUTE).untilAsserted(() -> when().get("/" + name).then().body(equalTo("new")));
     }
 
     /** As generated from OpenAPI. */

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.testing.StoredState;
 import io.quarkus.test.QuarkusProdModeTest;
 
@@ -16,7 +17,8 @@ class WaysOfInjectionProdTest {
     static final QuarkusProdModeTest APPLICATION = new QuarkusProdModeTest()
             .withApplicationRoot(Ways::application)
             .setApplicationName("ways")
-            .setRuntimeProperties(Map.of("quarkus.raft-config.data-dir", StoredState.newDirectory().toString()))
+            .setRuntimeProperties(Map.of("quarkus.raft-config.data-dir", StoredState.newDirectory().toString(),
+                    TimeLimits.FACTOR_PROPERTY, String.valueOf(TimeLimits.ofThisProcess().factor())))
             .setRun(true);
 
     @Test

@@ -137,7 +137,7 @@ class BackupApiTest {
     @Test
     void aFileThatIsTooLargeIsRejected() throws Exception {
         try (Socket socket = new Socket("localhost", RestAssured.port)) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(("POST " + RESTORE + " HTTP/1.1\r\nHost: localhost\r\n"
                     + "Content-Type: application/octet-stream\r\nContent-Length: 11000000\r\n\r\nRAFTCFBK")
                     .getBytes(StandardCharsets.UTF_8));

@@ -43,9 +43,16 @@ public class PlansApiChapter {
 
     @Test
     void aSaleEndsByItself() {
+        // given a temporary value, whose response shows its end as long as that is ahead
         put("sale", "0");
-        given().contentType("text/plain").body("20").queryParam("until", "4s").put(PROPERTY, "sale").then().statusCode(200)
-                .body("value", equalTo("20")).body("planned.kind", equalTo("END")).body("planned.value", equalTo("0"));
+        given().contentType("text/plain").body("10").queryParam("until", "1h").put(PROPERTY, "sale").then().statusCode(200)
+                .body("value", equalTo("10")).body("planned.kind", equalTo("END")).body("planned.value", equalTo("0"));
+
+        // when it is replaced by one that ends soon
+        given().contentType("text/plain").body("20").queryParam("until", "1s").put(PROPERTY, "sale").then().statusCode(200)
+                .body("value", equalTo("20"));
+
+        // then the lasting value returns
         await().atMost(ONE_MINUTE).untilAsserted(() -> when().get(PROPERTY, "sale").then().body("value", equalTo("0")));
         when().get(API + "plans").then().statusCode(200).body("plans", empty());
         when().get(API + "properties/sale/history").then().body("revisions[0].comment", equalTo("planned end"));

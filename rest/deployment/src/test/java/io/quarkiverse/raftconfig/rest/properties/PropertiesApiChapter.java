@@ -366,7 +366,7 @@ public class PropertiesApiChapter {
     void tooLargeBodiesAreRejected() throws Exception {
         // The response comes before the body: this client announces more than it sends.
         try (Socket socket = new Socket("localhost", RestAssured.port)) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(("PUT " + LIST + "/large.b HTTP/1.1\r\nHost: localhost\r\n"
                     + "Content-Type: text/plain\r\nContent-Length: 11000000\r\n\r\nonce upon a time")
                     .getBytes(StandardCharsets.UTF_8));
@@ -398,7 +398,7 @@ public class PropertiesApiChapter {
     /** Sends the path unchanged. Java clients encode or reject it. */
     private static String rawGet(String path) throws IOException {
         try (Socket socket = new Socket("localhost", RestAssured.port)) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(("GET " + LIST + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
                     .getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

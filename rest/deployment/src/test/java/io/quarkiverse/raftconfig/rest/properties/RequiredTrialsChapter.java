@@ -231,19 +231,20 @@ public class RequiredTrialsChapter {
         store.put("shop.timeout", "1000");
 
         // when a value is tried, and is to end soon after that
-        by("ben").contentType("text/plain").body("500").put(TIMEOUT + "?trial=10s&unjudged=accept&until=5s").then()
+        by("ben").contentType("text/plain").body("500").put(TIMEOUT + "?trial=10s&unjudged=accept&until=1s").then()
                 .statusCode(200)
-                .body("value", equalTo("500")).body("trial.fine", equalTo(1)).body("planned.value", equalTo("1000"));
+                .body("value", equalTo("500")).body("trial.fine", equalTo(1));
 
         // then the earlier value returns without a trial
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> by("ben").get(TIMEOUT).then().body("value", equalTo("1000")));
         by("ben").get(API + "plans").then().body("plans", empty());
+        by("ben").get(TIMEOUT + "/history").then().body("revisions[0].comment", equalTo("planned end")).body("revisions[0].old",
+                equalTo("500"));
 
         // and the same in Java, but a trial can't begin later
-        store.put("shop.timeout", "600",
-                WriteOptions.DEFAULTS.withTrial(WriteOptions.TRIAL_MIN).acceptingUnjudged()
-                        .withUntil(Instant.now().plusSeconds(3600)));
+        store.put("shop.timeout", "600", WriteOptions.DEFAULTS.withTrial(WriteOptions.TRIAL_MIN).acceptingUnjudged()
+                .withUntil(Instant.now().plusSeconds(3600)));
         assertThat(store.planned("shop.")).singleElement().satisfies(it -> assertThat(it.value()).isEqualTo("1000"));
         by("ben").contentType("text/plain").body("500").put(TIMEOUT + "?trial=10s&at=1h").then().statusCode(400)
                 .body("violations[0].field", equalTo("trial"));

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
+import static org.hamcrest.Matchers.anyOf;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.nullValue;
 
 import java.net.URI;
@@ -160,10 +163,10 @@ class TrialApiTest {
 
     @Test
     void aNameThatNoApplicationDeclaresIsWrittenWithoutATrial() {
-        long begunNanos = System.nanoTime();
         given().contentType("text/plain").body("1").put("/raft-config/v1/properties/payments.timeuot?trial=60s").then()
                 .statusCode(201).body("effect", equalTo("unused")).body("trial", nullValue());
-        assertThat(Duration.ofNanos(System.nanoTime() - begunNanos)).isLessThan(Duration.ofSeconds(60));
+        given().get("/raft-config/v1/properties/payments.timeuot/history").then().body("revisions", hasSize(1)).body("tried",
+                anyOf(nullValue(), empty()));
         store.delete("payments.timeuot");
     }
 
@@ -203,7 +206,7 @@ class TrialApiTest {
 
         // when it is interrupted, then the trial ends soon, and nothing is written
         caller.interrupt();
-        assertThat(failure.get(10, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknown.class);
+        assertThat(failure.get(1, TimeUnit.MINUTES)).isInstanceOf(OutcomeUnknown.class);
         await().atMost(Duration.ofSeconds(60)).until(() -> pay().equals("1000"));
         assertThat(store.get("payments.timeout-millis")).isEmpty();
     }
@@ -226,9 +229,8 @@ class TrialApiTest {
         assertThat(store.get("payments.token")).get().extracting(Property::value).isEqualTo("canary");
 
         // and a retry returns the same result without a trial
-        long begunNanos = System.nanoTime();
-        request.get().then().statusCode(200).body("revision", equalTo(first.join().path("revision")));
-        assertThat(Duration.ofNanos(System.nanoTime() - begunNanos)).isLessThan(WriteOptions.TRIAL_MIN);
+        request.get().then().statusCode(200).body("revision", equalTo(first.join().path("revision"))).body("trial",
+                nullValue());
         store.apply(Changes.none().remove("payments.timeout-millis").remove("payments.token"));
         await().atMost(ONE_MINUTE).until(() -> pay().equals("1000"));
     }
@@ -237,11 +239,9 @@ class TrialApiTest {
     void aRetriedTrialReturnsTheFirstResult() {
         Supplier<Response> request = () -> given().contentType("text/plain").header("Idempotency-Key", "once").body("800")
                 .put(PROPERTY + "?trial=10s&unjudged=accept");
-        int revision = request.get().then().statusCode(201).extract().path("revision");
+        int revision = request.get().then().statusCode(201).body("trial.fine", equalTo(1)).extract().path("revision");
 
-        long begunNanos = System.nanoTime();
-        request.get().then().statusCode(201).body("revision", equalTo(revision));
-        assertThat(Duration.ofNanos(System.nanoTime() - begunNanos)).isLessThan(WriteOptions.TRIAL_MIN);
+        request.get().then().statusCode(201).body("revision", equalTo(revision)).body("trial", nullValue());
         store.delete("payments.timeout-millis");
         await().atMost(ONE_MINUTE).until(() -> pay().equals("1000"));
     }

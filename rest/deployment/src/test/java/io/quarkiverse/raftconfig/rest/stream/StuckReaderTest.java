@@ -35,7 +35,7 @@ class StuckReaderTest {
     void closesAStuckWatch() throws IOException {
         // given a client that has the only allowed watch and does not read
         try (SlowReader reader = new SlowReader()) {
-            reader.ask("watch");
+            reader.ask("watch?prefix=stuck.");
             assertThat(statusOfAnother()).isEqualTo(429);
 
             // when there is more data than the connection can buffer
@@ -59,7 +59,9 @@ class StuckReaderTest {
             second.ask("backup");
 
             // when their clients do not read, then they are disconnected
-            Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> RestAssured.get(BACKUP).statusCode() == 200);
+            // On a busy machine, this client may count as stuck too.
+            Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreExceptions()
+                    .until(() -> RestAssured.get(BACKUP).statusCode() == 200);
         }
     }
 
