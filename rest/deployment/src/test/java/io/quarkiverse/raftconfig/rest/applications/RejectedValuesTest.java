@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
-import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.rest.access.Logins;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.response.ValidatableResponse;
@@ -122,7 +122,8 @@ class RejectedValuesTest {
 
     @Test
     void aLiveValueIsNamedOnlyToThoseWhoWriteItsOwnProperty() {
-        RejectedValues stale = new RejectedValues("bank.limit as int", "Exception", Set.of("bank.limit", "fees.limit"), "bank.limit");
+        RejectedValues stale = new RejectedValues("bank.limit as int", "Exception", Set.of("bank.limit", "fees.limit"),
+                "bank.limit");
 
         assertThat(stale.among(List.of("%prod.bank.limit"))).extracting("place").isEqualTo("bank.limit as int");
         assertThat(stale.among(List.of("fees.limit"))).asString().contains("fees.limit").doesNotContain("bank");
