@@ -32,6 +32,7 @@ final class ChapterExtension implements BeforeAllCallback, BeforeEachCallback, A
     private static final String BEAN = "bean";
 
     /** JUnit closes it together with the context that stores it. */
+    @SuppressWarnings("try") // No try statement closes it.
     private record Started(QuarkusUnitTest application, ExtensionContext outermost, ClassLoader loader)
             implements
                 AutoCloseable {
