@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * LiveValue&lt;ShopConfig&gt; shop; // a &#64;ConfigMapping
  * </pre>
  *
- * It follows the whole configuration, not only the replicated properties. The value is converted once after each change, on a
+ * It reads the whole configuration, not only the replicated properties. The value is converted once after each change, on a
  * background thread. All values of a mapping are of the same revision: to read several, call {@link #get} once and read them
  * from the returned object.
  * <p>

@@ -162,11 +162,11 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
     }
 
     /**
-     * Lets the write return when the beans, settings and live values of this instance that follow changes use its values. If
+     * Lets the write return when the live beans, settings and values of this instance use its values. If
      * one of them rejects a value, or they take longer than the timeout after the write, the write fails with
      * {@link NotFollowed}, though it was made.
      * <p>
-     * It does not wait for beans during the start, or on a thread that creates a bean that follows changes.
+     * It does not wait for beans during the start, or on a thread that creates a live bean.
      */
     public WriteOptions awaitingBeans() {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,

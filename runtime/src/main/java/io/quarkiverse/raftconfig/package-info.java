@@ -1,6 +1,6 @@
 /**
  * The API for applications. {@link ConfigStore} and {@link ReactiveConfigStore} read and write the replicated properties.
- * {@code @ConfigProperty} reads them like any other configuration, a {@link LiveValue} follows changes, and observers of
+ * {@code @ConfigProperty} reads them like any other configuration, a {@link LiveValue} gets each new value, and observers of
  * {@link ConfigChanged} are notified of each change. Nothing outside this package is API.
  * <p>
  * A program that works with one version works with every later one. The API grows by these rules:

@@ -17,7 +17,7 @@ public record TimeLimits(int factor) {
     public static final TimeLimits PRODUCTION = new TimeLimits(1);
 
     /** The system property with the factor. Only for tests. */
-    public static final String FACTOR_PROPERTY = "raft-config.test.time-factor";
+    private static final String FACTOR_PROPERTY = "raft-config.test.time-factor";
 
     private static final int FACTOR_MAX = 100;
 
@@ -135,7 +135,7 @@ public record TimeLimits(int factor) {
         return 500 * factor;
     }
 
-    /** For a reader to get from the names of a list to its values, with a pause for garbage collection. */
+    /** Between listing the names of a list and reading its values. It allows for a garbage collection. */
     public int listReadSeconds() {
         return 2 * factor;
     }

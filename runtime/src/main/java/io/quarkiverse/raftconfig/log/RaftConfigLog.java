@@ -275,12 +275,12 @@ public interface RaftConfigLog extends BasicLogger {
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 2011, value = "Node %s could not write its state to quarkus.raft-config.data-dir: %s. It continues to follow. "
             + "Without that state, its next start has to reach a node that it can follow. Check the disk.")
-    void followedStateNotKept(String nodeId, String reason);
+    void followerStateNotKept(String nodeId, String reason);
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 2012, value = "Node %s can't use the state that it has kept in %s: %s. It gets the state from a node that it "
             + "follows, and replaces the file.")
-    void followedStateUnreadable(String nodeId, String directory, String reason);
+    void followerStateUnreadable(String nodeId, String directory, String reason);
 
     @LogMessage(level = Logger.Level.INFO)
     @Message(id = 1208, value = "Node %s is a cluster of one and ignores quarkus.raft-config.follow, because dev mode and tests "
@@ -444,7 +444,7 @@ public interface RaftConfigLog extends BasicLogger {
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5307, value = "%s can't use the values of revision %d: %s. It continues with the last values that it "
             + "could use. Write a valid value, or roll the change back.")
-    void notFollowed(String what, long revision, String reason);
+    void newValuesRejected(String what, long revision, String reason);
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5341, value = "%s could be created only with a tried or temporary value, which has ended. Its calls fail "

@@ -53,24 +53,21 @@ import io.smallrye.config.SmallRyeConfig;
 
 /** The last {@link StartPhase}: writes on this node, the HTTP API and other nodes can ask the application about values. */
 record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers readers, PropertyUses uses, HeldValues held,
-        OldValues oldValues,
-        Shadows shadows,
-        HypotheticalConfig hypothetical) implements StartPhase {
+        OldValues oldValues, Shadows shadows, HypotheticalConfig hypothetical) implements StartPhase {
 
     static ApplicationPhase of(ConfigPhase configPhase) {
         SourcePhase sourcePhase = configPhase.sourcePhase();
         Schema schema = sourcePhase.schema();
         SmallRyeConfig config = configPhase.config();
-        NameRules names = sourcePhase.node().nameRules();
+        NameRules names = sourcePhase.embedded().nameRules();
         SeenReads seen = sourcePhase.reads();
         Dependents dependents = new Dependents(schema, config, sourcePhase.source(), seen, ApplicationPhase::extensions);
         Readers readers = new Readers(schema, seen, dependents, configPhase.parts(),
-                new Readers.Start(sourcePhase.attempt().first().hypothetical(), sourcePhase.earlyClasses(),
-                        config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames()));
+                sourcePhase.attempt().first().hypothetical(), sourcePhase.earlyClasses(),
+                        config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames());
         PropertyUses uses = new PropertyUses(schema, seen, dependents, readers, names, configPhase.profiles());
         HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, sourcePhase.source(), seen,
-                sourcePhase.recipe(),
-                configPhase.classes());
+                sourcePhase.recipe(), configPhase.classes());
         OldValues oldValues = new OldValues(schema, dependents, readers, seen, hypothetical, sourcePhase.values().state());
         Shadows shadows = new Shadows(config, sourcePhase.source(),
                 // Fault Tolerance is not live, and prefers its names in a fixed order.
@@ -80,9 +77,7 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
             RaftConfigLog.LOG.sameOrdinal(String.valueOf(tie.source()), tie.ordinal(), tie.name());
         }
         return new ApplicationPhase(configPhase, dependents, readers, uses,
-                new HeldValues(schema, dependents, readers, hypothetical), oldValues,
-                shadows,
-                hypothetical);
+                new HeldValues(schema, dependents, readers, hypothetical), oldValues, shadows, hypothetical);
     }
 
     /** None if the application has stopped meanwhile. */
@@ -104,18 +99,17 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
         Schema schema = sourcePhase().schema();
         DeclaredValues values = new DeclaredValues(schema, configPhase.config(), sourcePhase().recipe(), validator,
                 configPhase.classes());
-        RaftConfigSettings settings = sourcePhase().node().settings().mapping();
-        Node node = sourcePhase().node().node();
+        RaftConfigSettings settings = sourcePhase().embedded().settings().mapping();
+        Node node = sourcePhase().node();
         // With these settings the store is known to be shared, also while the other application is down.
         boolean isShared = hasName() || settings.followers().settings();
         return new LocalChecks(schema, uses, values,
                 new NextStart(schema, dependents, hypothetical, values, new MappingValidator(() -> validator)),
-                profile -> isShared || node.isProfileOfAnother(profile),
-                settings.followers().settings());
+                profile -> isShared || node.isProfileOfAnother(profile), settings.followers().settings());
     }
 
     private boolean hasName() {
-        return sourcePhase().node().settings().mapping().application().isPresent();
+        return sourcePhase().embedded().settings().mapping().application().isPresent();
     }
 
     Build build() {
@@ -123,38 +117,36 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
     }
 
     Usages usages() {
-        return new Usages(sourcePhase().schema(), uses, oldValues, shadows, sourcePhase().node().nameRules());
+        return new Usages(sourcePhase().schema(), uses, oldValues, shadows, sourcePhase().embedded().nameRules());
     }
 
     /** Whether this instance needs a restart, and which of its beans have failed. May block. */
     Instances condition() {
-        EmbeddedNode node = sourcePhase().node();
+        String id = sourcePhase().embedded().id();
         Map<FailedPlace, List<String>> failed = new HashMap<>();
         parts().rejections().forEach(rejection -> failed
                 .computeIfAbsent(new FailedPlace(rejection.place(), rejection.reason()), place -> new ArrayList<>())
                 .addAll(rejection.names()));
         StartupValues values = sourcePhase().values();
-        return Instances.one(node.id(), node.node().state().revision(), oldValues.find(name -> true).keySet(), failed.keySet())
-                .with(failed, values.areAll() ? Map.of() : Map.of(node.id(), values.setting()));
+        return Instances.one(id, sourcePhase().node().state().revision(), oldValues.find(name -> true).keySet(), failed.keySet())
+                .with(failed, values.areAll() ? Map.of() : Map.of(id, values.setting()));
     }
 
     private InquiryChecks checksOf(Inquiry inquiry) {
         return new InquiryChecks(inquiry, Arc.container().instance(LocalChecks.class).get(), usages(),
-                configPhase.profiles(),
-                hasName());
+                configPhase.profiles(), hasName());
     }
 
-    /** What beans and settings need to follow changes. */
+    /** What live beans and settings need. */
     LiveConfig forBeans() {
         return new LiveConfig(sourcePhase().source(), sourcePhase().values().state(), configPhase.liveValues(),
-                sourcePhase().schema(), sourcePhase().reads(), readers, held,
-                configPhase.classes());
+                sourcePhase().schema(), sourcePhase().reads(), readers, held, configPhase.classes());
     }
 
     /** From now on, other nodes can ask whether the application can use new values. */
     void answerOtherNodes() {
         SourcePhase sourcePhase = sourcePhase();
-        EmbeddedNode embedded = sourcePhase.node();
+        EmbeddedNode embedded = sourcePhase.embedded();
         Node node = embedded.node();
         Executor workers = task -> Arc.container().instance(CallingThread.class).get().others().execute(task);
         LocalApplication.Trials trials = new LocalApplication.Trials(uses, sourcePhase.view()::tries,
@@ -171,13 +163,13 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
     /** Called after the last observer of the start. From now on, counts reads, and notes when beans are created. */
     void startHasEnded(Executor workers) {
         SourcePhase sourcePhase = sourcePhase();
-        Node node = sourcePhase.node().node();
+        Node node = sourcePhase.node();
         sourcePhase.attempt().succeeded();
         uses.startHasEnded(task -> Loop.unlessStopped(() -> workers.execute(task)));
         if (sourcePhase.values().areAll()) {
             OldValuesWatch watch = new OldValuesWatch(this, workers);
             sourcePhase.afterEachChange(watch::changed);
-            sourcePhase.node().onNotifier(() -> watch.changed(sourcePhase.view().now()));
+            sourcePhase.embedded().onNotifier(() -> watch.changed(sourcePhase.view().now()));
             if (node.isFollower()) {
                 watch.pollFailures();
             }
@@ -198,7 +190,7 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
         try {
             InquiryChecks checks = checksOf(Inquiry.of(Inquiry.Topic.NEXT_START, 0, removals));
             checks.findingsAfterWrite();
-            checks.problemsOfNextStart(sourcePhase().node().clearState(), List.of());
+            checks.problemsOfNextStart(sourcePhase().embedded().clearState(), List.of());
         } catch (RuntimeException e) {
             // A command may have ended already.
             RaftConfigLog.LOG.debugf("The checks were not warmed up: %s", e.getClass().getName());

@@ -27,9 +27,8 @@ import io.smallrye.config.SmallRyeConfig;
  *
  * @param classes loads the application's classes
  */
-record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader classes, LiveValues liveValues, LiveParts parts)
-        implements
-            StartPhase {
+record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader classes, LiveValues liveValues,
+        LiveParts parts) implements StartPhase {
 
     /**
      * @param validator checks the constraints of live mappings
@@ -40,7 +39,7 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
         rejectLateSettings(sourcePhase, config);
         Supplier<SeenState> state = sourcePhase.values().state();
         LiveValues liveValues = new LiveValues(sourcePhase.source(), state, config, sourcePhase.recipe(), classes, validator);
-        LiveParts parts = new LiveParts(state, sourcePhase.node()::onNotifier, liveValues,
+        LiveParts parts = new LiveParts(state, sourcePhase.embedded()::onNotifier, liveValues,
                 new LogLevels(config, sourcePhase.source()));
         sourcePhase.afterEachChange(after -> {
             var unused = parts.update(after);
@@ -51,7 +50,7 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
 
     /** The name of the application. */
     String name() {
-        return sourcePhase.node().settings().mapping().application()
+        return sourcePhase.embedded().settings().mapping().application()
                 .or(() -> config.getOptionalValue("quarkus.application.name", String.class)).orElse("application");
     }
 
@@ -65,11 +64,11 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
      * such names: an older version may have stored them.
      */
     private static void protectReferences(SourcePhase sourcePhase, SmallRyeConfig config) {
-        NameRules names = sourcePhase.node().nameRules();
+        NameRules names = sourcePhase.embedded().nameRules();
         SecuritySettingsInterceptor.readAll(config.getPropertyNames().iterator(), config::getConfigValue);
         sourcePhase.source().protectedNamesChanged();
         References.restrict(config, sourcePhase.source(), names, sourcePhase.schema());
-        EmbeddedNode embedded = sourcePhase.node();
+        EmbeddedNode embedded = sourcePhase.embedded();
         Set<String> stored = embedded.node().state().visible().table().properties().keySet();
         String ignored = stored.stream()
                 .filter(name -> names.referringSetting(name) != null)
@@ -86,9 +85,9 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
     private static void rejectLateSettings(SourcePhase sourcePhase, SmallRyeConfig config) {
         // Otherwise a setting whose expression refers to a replicated property would seem to have been set too late.
         sourcePhase.source().without(() -> SettingsReader.names().stream().map(config::getConfigValue).toList())
-                .forEach(setting -> rejectIfLate(setting, sourcePhase.node()));
+                .forEach(setting -> rejectIfLate(setting, sourcePhase.embedded()));
         PrefixNames.among(config.getPropertyNames().iterator())
-                .forEach(name -> rejectIfLate(config.getConfigValue(name), sourcePhase.node()));
+                .forEach(name -> rejectIfLate(config.getConfigValue(name), sourcePhase.embedded()));
     }
 
     /** Rejects a setting that has no effect, because it was not visible when the node started. */

@@ -84,7 +84,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
             return new FeedStatus(kept.cluster(), step.apply(null), loop.nowMillis() - ageMillis, List.of(),
                     kept.formerClusters());
         } catch (IOException | MalformedStateException e) {
-            RaftConfigLog.LOG.followedStateUnreadable(self.value(), String.valueOf(settings.dataDir()),
+            RaftConfigLog.LOG.followerStateUnreadable(self.value(), String.valueOf(settings.dataDir()),
                     String.valueOf(e.getMessage()));
             return null;
         }

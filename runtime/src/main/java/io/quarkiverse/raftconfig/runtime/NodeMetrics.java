@@ -62,7 +62,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
                 () -> node.node().ageMillis() / 1000.0);
         gauge("state.age", "The same in milliseconds", node.node()::ageMillis);
         gauge("followers", "The nodes that follow this one, directly or through others",
-                () -> node.node().followers().below().followers());
+                () -> node.node().followers().total().followers());
         gauge("values.stale",
                 "The live values, beans and settings that keep earlier values, because they can't use the new ones",
                 () -> node.application().parts().rejections().size());

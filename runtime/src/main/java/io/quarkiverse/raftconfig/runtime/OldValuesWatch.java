@@ -42,7 +42,7 @@ final class OldValuesWatch {
     private static final Duration WHILE_OUTDATED = Duration.ofSeconds(30);
 
     private final ApplicationPhase application;
-    private final EmbeddedNode running;
+    private final EmbeddedNode embedded;
     private final OldValues values;
     private final Executor workers;
     private final AtomicBoolean isDueSoon = new AtomicBoolean();
@@ -51,7 +51,7 @@ final class OldValuesWatch {
 
     OldValuesWatch(ApplicationPhase application, Executor workers) {
         this.application = application;
-        this.running = application.sourcePhase().node();
+        this.embedded = application.sourcePhase().embedded();
         this.values = application.oldValues();
         this.workers = workers;
         values.watchCreations(beans(Arc.container(), values.keepingClasses()));
@@ -79,7 +79,7 @@ final class OldValuesWatch {
 
     void changed(SeenState now) {
         values.changed(now);
-        if (running.node().isFollower()) {
+        if (embedded.node().isFollower()) {
             reportAfter(AFTER_CHANGE, isDueSoon);
         }
     }
@@ -95,7 +95,7 @@ final class OldValuesWatch {
     }
 
     private void onWorkerAfter(Duration delay, Runnable task) {
-        Loop.unlessStopped(() -> running.later(delay, () -> Loop.unlessStopped(() -> workers.execute(task))));
+        Loop.unlessStopped(() -> embedded.later(delay, () -> Loop.unlessStopped(() -> workers.execute(task))));
     }
 
     private void reportAfter(Duration delay, AtomicBoolean isDue) {
@@ -113,7 +113,7 @@ final class OldValuesWatch {
     private synchronized void report() {
         reportedFailures = application.parts().rejections();
         Instances condition = application.condition();
-        Loop.unlessStopped(() -> running.node().reportCondition(condition));
+        Loop.unlessStopped(() -> embedded.node().reportCondition(condition));
         if (condition.outdated().instances() > 0) {
             reportAfter(WHILE_OUTDATED, isDueLater);
         }

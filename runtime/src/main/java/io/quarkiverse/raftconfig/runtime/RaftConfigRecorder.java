@@ -45,9 +45,9 @@ public class RaftConfigRecorder {
         ConfigContext.ofApplication().listNames(identifiers);
     }
 
-    /** Recorded at static init. See {@link ConfigContext#applicationHas}. */
-    public void applicationHas(Set<String> packages) {
-        ConfigContext.ofApplication().applicationHas(packages);
+    /** Recorded at static init. See {@link ConfigContext#setApplicationPackages}. */
+    public void setApplicationPackages(Set<String> packages) {
+        ConfigContext.ofApplication().setApplicationPackages(packages);
     }
 
     /** Only for an application with an HTTP server. See {@link RequestJudge#ignore}. */

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -32,7 +33,7 @@ import io.quarkus.arc.InjectableBean;
  * @param values what the application sees of that
  * @param earlyClasses the classes of the beans that exist already, such as the filters of Quarkus REST
  */
-record SourcePhase(EmbeddedNode node, Schema schema, ConfigRecipe recipe, SeenReads reads, ShownState view,
+record SourcePhase(EmbeddedNode embedded, Schema schema, ConfigRecipe recipe, SeenReads reads, ShownState view,
         StartupValues values, RaftConfigSource source, StartAttempt attempt, Set<String> earlyClasses) implements StartPhase {
 
     /**
@@ -41,25 +42,25 @@ record SourcePhase(EmbeddedNode node, Schema schema, ConfigRecipe recipe, SeenRe
      * @param expressions whether the application's configuration expands expressions
      * @throws ConfigurationException if {@code startup.values} names a revision that this node does not have
      */
-    static SourcePhase of(EmbeddedNode node, Schema schema, ConfigRecipe recipe, SeenReads reads, List<String> profiles,
+    static SourcePhase of(EmbeddedNode embedded, Schema schema, ConfigRecipe recipe, SeenReads reads, List<String> profiles,
             Predicate<String> unlistedNames, boolean expressions) {
-        RaftConfigSettings settings = node.settings().mapping();
-        ShownState view = new ShownState(node.node(), node.encryption(), node::onNotifier);
+        RaftConfigSettings settings = embedded.settings().mapping();
+        ShownState view = new ShownState(embedded.node(), embedded.encryption(), embedded::onNotifier);
         StartupValues values = StartupValues.of(settings.startup().values(), view::now);
         if (!values.areAll()) {
-            RaftConfigLog.LOG.valuesLeftOut(node.id(), values.setting());
+            RaftConfigLog.LOG.valuesLeftOut(embedded.id(), values.setting());
         }
         Forms forms = new Forms(schema::isMap, schema::isMappedMap, schema::isSingle);
         OwnProperties own = settings.application()
-                .map(name -> new OwnProperties(name, profiles, forms, node.nameRules()::namesOfSetting)).orElse(null);
-        RaftConfigSource source = new RaftConfigSource(values.state(), node.nameRules()::isProtected, unlistedNames, forms, own,
-                settings.ordinal(), expressions, node::onNotifier, node.node().limits());
+                .map(name -> new OwnProperties(name, profiles, forms, embedded.nameRules()::namesOfSetting)).orElse(null);
+        RaftConfigSource source = new RaftConfigSource(values.state(), embedded.nameRules()::isProtected, unlistedNames, forms, own,
+                settings.ordinal(), expressions, embedded::onNotifier, embedded.node().limits());
         SeenState first = values.state().get();
         List<String> unlisted = first.properties().keySet().stream().filter(unlistedNames).toList();
         if (!unlisted.isEmpty()) {
-            RaftConfigLog.LOG.notMapped(node.id(), unlisted.size(), unlisted.get(0));
+            RaftConfigLog.LOG.notMapped(embedded.id(), unlisted.size(), unlisted.get(0));
         }
-        return new SourcePhase(node, schema, recipe, reads, view, values, source, new StartAttempt(node, first),
+        return new SourcePhase(embedded, schema, recipe, reads, view, values, source, new StartAttempt(embedded, first),
                 classesOfExistingBeans());
     }
 
@@ -71,6 +72,10 @@ record SourcePhase(EmbeddedNode node, Schema schema, ConfigRecipe recipe, SeenRe
                         .filter(it -> it.getKind() == InjectableBean.Kind.CLASS)
                         .flatMap(it -> Stream.<Class<?>> iterate(it.getBeanClass(), Objects::nonNull, Class::getSuperclass))
                         .map(Class::getName).collect(Collectors.toSet());
+    }
+
+    Node node() {
+        return embedded.node();
     }
 
     /** Calls {@code listener} on the notifier thread after each change that the application sees. */

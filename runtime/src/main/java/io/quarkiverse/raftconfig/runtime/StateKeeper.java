@@ -62,7 +62,7 @@ final class StateKeeper implements FollowerNode.Keeper {
             directory.write(new FollowerDirectory.Kept(status.cluster(), status.formerClusters(),
                     Bytes.wrap(step.next(Integer.MAX_VALUE)), confirmedAtMillis));
         } catch (IOException | RuntimeException e) {
-            RaftConfigLog.LOG.followedStateNotKept(nodeId, String.valueOf(e.getMessage()));
+            RaftConfigLog.LOG.followerStateNotKept(nodeId, String.valueOf(e.getMessage()));
         }
     }
 }

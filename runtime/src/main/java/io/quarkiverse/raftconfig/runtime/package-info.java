@@ -1,5 +1,5 @@
 /**
- * Group 5 of 5: all that knows Quarkus and the application. Start reading at {@link RaftConfigSourceFactory}, which starts the
+ * Group 5 of 5: connects the node to Quarkus and the application. Start reading at {@link RaftConfigSourceFactory}, which starts the
  * node before any bean exists.
  * <ul>
  * <li>{@code settings} reads the settings of this extension;
@@ -10,7 +10,8 @@
  * <li>{@code live} creates beans anew after a change;
  * <li>{@code platform} gives new values to other extensions, and is the only package that knows their insides.
  * </ul>
- * This package itself connects the parts, and no other package uses it.
+ * This package puts the parts together, and its subpackages don't use it. Other modules find the node through
+ * {@link RaftConfigHolder}.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.runtime;

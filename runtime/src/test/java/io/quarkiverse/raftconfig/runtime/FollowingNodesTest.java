@@ -76,7 +76,7 @@ class FollowingNodesTest {
         await().atMost(ONE_MINUTE).until(() -> "good morning".equals(value(follower, "greeting")));
 
         // and the member counts it, also for those who wait for all followers
-        await().atMost(ONE_MINUTE).until(() -> member.node().followers().below().followers() == 1);
+        await().atMost(ONE_MINUTE).until(() -> member.node().followers().total().followers() == 1);
         for (EmbeddedNode node : List.of(member, follower)) {
             assertThat(node.node().awaitOnFollowers(2, TIMEOUT.toMillis()).toCompletableFuture().get(60, TimeUnit.SECONDS))
                     .isEqualTo(new Reply.Awaited(1, 0, 0));

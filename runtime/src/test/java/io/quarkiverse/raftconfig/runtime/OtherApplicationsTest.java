@@ -154,7 +154,7 @@ class OtherApplicationsTest {
             });
         }
         awaitFollowers("orders");
-        await().atMost(ONE_MINUTE).until(() -> member.node().followers().census().toCompletableFuture().join().builds()
+        await().atMost(ONE_MINUTE).until(() -> member.node().followers().instances().toCompletableFuture().join().builds()
                 .getOrDefault(new Build("orders", "1"), Instances.of(1, 0)).count() == 2);
 
         // then the other one checks the value

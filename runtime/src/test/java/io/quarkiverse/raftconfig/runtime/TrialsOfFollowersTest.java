@@ -61,7 +61,7 @@ class TrialsOfFollowersTest {
         start("orders", Map.of("follow", "127.0.0.1:" + port, "node-id", "f1", "peer.secret", SECRET, "followers.host",
                 "127.0.0.1", "followers.port", String.valueOf(port2)));
         start("orders", Map.of("follow", "127.0.0.1:" + port2, "node-id", "f2", "peer.secret", SECRET));
-        await().atMost(ONE_MINUTE).until(() -> member.node().followers().below().followers() == 2
+        await().atMost(ONE_MINUTE).until(() -> member.node().followers().total().followers() == 2
                 && member.node().followers().builds().contains(new Build("orders", "1")));
     }
 

@@ -71,7 +71,7 @@ public final class HeldNamesProcessor {
     @Consume(BeanContainerBuildItem.class)
     void applicationPackages(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index) {
         if (config.live().isPresent()) {
-            recorder.applicationHas(index.getIndex().getKnownClasses().stream().filter(it -> !BeanClasses.isLibrary(it))
+            recorder.setApplicationPackages(index.getIndex().getKnownClasses().stream().filter(it -> !BeanClasses.isLibrary(it))
                     .map(it -> DotNames.packagePrefix(it.name()))
                     .collect(Collectors.toCollection(TreeSet::new)));
         }

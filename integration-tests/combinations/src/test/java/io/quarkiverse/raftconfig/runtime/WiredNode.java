@@ -135,7 +135,7 @@ public final class WiredNode {
         LiveParts parts = new LiveParts(shown::now, loop::execute,
                 new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY));
         Readers readers = new Readers(schema, reads, dependents, parts,
-                new Readers.Start(shown.now().hypothetical(), Set.of(), false));
+                shown.now().hypothetical(), Set.of(), false);
         PropertyUses uses = new PropertyUses(schema, reads, dependents, readers, names, profiles);
         HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN,
                 application);

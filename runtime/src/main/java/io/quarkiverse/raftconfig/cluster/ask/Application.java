@@ -68,7 +68,7 @@ public interface Application {
 
     /** Answers another node. Never fails. */
     default CompletionStage<Reply> answer(Question.Check question, long timeoutMillis) {
-        // Whatever throws, also because the values can't be read.
+        // Any exception, also one from decoding the values, becomes NOT_CHECKED.
         return CompletableFuture.completedFuture(question)
                 .thenCompose(check -> check.inquiry() != null ? judge(check.inquiry(), timeoutMillis)
                         : judge(Inquiry.ofValues(check.values()), timeoutMillis)

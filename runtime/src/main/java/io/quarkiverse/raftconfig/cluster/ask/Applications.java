@@ -35,8 +35,10 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * The applications that read the properties: on the members, and on all followers. Members announce to each other which builds
  * run on them and below them. So a write asks one instance of each, and nobody if there is only one build.
  * <p>
- * An application may be faulty, or compromised. So it can delay and reject only a few writes, except those of its own
- * names, {@code %application.x}. Thread-safe.
+ * The package comment shows the path of a question. {@code runtime.answer.LocalApplication} answers it.
+ * <p>
+ * An application may be faulty or compromised. So it may delay or reject only a limited number of writes. Writes of its own
+ * names, {@code %application.x}, have no limit. Thread-safe.
  */
 public final class Applications {
     /** For this time after a build has missed a timeout, it is only asked about writes of its own names. */
@@ -190,7 +192,7 @@ public final class Applications {
         Frame.Census unknown = Frame.Census.of(Build.UNKNOWN, Instances.of(1, 0));
         CompletionStage<Frame.Census> ofThis = here == null ? CompletableFuture.completedFuture(unknown)
                 : here.condition().handle((found, failure) -> failure == null ? Frame.Census.of(here.build(), found) : unknown);
-        return ofThis.thenCombine(followers.get().census(), (one, below) -> Frame.Census.sum(Stream.of(one, below)));
+        return ofThis.thenCombine(followers.get().instances(), (one, below) -> Frame.Census.sum(Stream.of(one, below)));
     }
 
     /** The {@link #census} of another member; empty if it has an earlier version, or does not answer. Never fails. */

@@ -16,15 +16,15 @@ import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.trial.Participant;
 
 /**
- * The nodes that follow this one, directly or through others. {@link #below}, {@link #builds}, {@link #outdated} and
- * {@link #census} show its {@link FollowerCensus}. All methods can be called from any thread.
+ * The nodes that follow this one, directly or through others. {@link #total}, {@link #builds}, {@link #outdated} and
+ * {@link #instances} show its {@link FollowerCensus}. {@code cluster.node.feed.FeedServer} implements it. Thread-safe.
  */
 public interface Followers extends Participant.Below {
     Followers NONE = new Followers() {
     };
 
     /** How many follow this node, directly or through others, and the lowest revision among them. */
-    default Frame.Report below() {
+    default Frame.Report total() {
         return Frame.Report.NONE;
     }
 
@@ -44,7 +44,7 @@ public interface Followers extends Participant.Below {
     }
 
     /** The instances that follow this node, directly or through others. Never fails. */
-    default CompletionStage<Frame.Census> census() {
+    default CompletionStage<Frame.Census> instances() {
         return CompletableFuture.completedFuture(Frame.Census.EMPTY);
     }
 

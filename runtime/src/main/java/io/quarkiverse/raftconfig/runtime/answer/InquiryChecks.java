@@ -55,7 +55,7 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
         return problems;
     }
 
-    /** Whether the application reads a lasting value of a stronger profile instead. Its removal checks this one. */
+    /** Whether a permanent value of a stronger profile overrides the name. This value is checked when that one is removed. */
     private boolean isOverridden(String name, HypotheticalState after, ClearState before) {
         Name parsed = Name.of(name);
         return profiles.stream().takeWhile(profile -> !profile.equals(parsed.profile()))
@@ -82,15 +82,15 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
                 && visible(inquiry.changes()).stream().anyMatch(checks::mayPreventNextStart);
     }
 
-    /** @param unfit the problems of placeholders. With these, a whole mapping would fail, so they are left out */
-    public List<Violation> problemsOfNextStart(ClearState state, List<Violation> unfit) {
+    /** @param ofPlaceholders the problems of placeholders. With these, a whole mapping would fail, so they are left out */
+    public List<Violation> problemsOfNextStart(ClearState state, List<Violation> ofPlaceholders) {
         List<Change> changes = inquiry.changes().stream()
-                .filter(change -> unfit.stream().noneMatch(problem -> problem.name().equals(change.name()))).toList();
+                .filter(change -> ofPlaceholders.stream().noneMatch(problem -> problem.name().equals(change.name()))).toList();
         return new StartAfterWrite(checks).problems(changes, inquiry.isTemporary(), state);
     }
 
     /** Whether the write approves a proposal of earlier values that had problems when it was made: it may be a rollback. */
-    boolean mayGoBack(ClearState state) {
+    boolean mayBeRollback(ClearState state) {
         return inquiry.proposal() > 0 && visible(inquiry.changes()).stream().allMatch(change -> wasStored(change, state))
                 && new StartAfterWrite(checks).isProposedRollback(inquiry.proposal(), inquiry.changes(), inquiry.isTemporary(),
                         state);
@@ -147,7 +147,7 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
         return changes.stream().filter(it -> isActive(it.name()) && !usages.names().isProtected(it.name())).toList();
     }
 
-    /** False for plans too. */
+    /** Whether the name applies under the active profiles. False for the internal name of a plan. */
     private boolean isActive(String name) {
         return !usages.uses().isOfInactiveProfile(name);
     }

@@ -44,7 +44,7 @@ import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
  * Shortly before the timeout, it answers with the steps that are done, and the verdict is incomplete.
  */
 public final class LocalApplication implements Application {
-    /** A validator of the application may hang. With so many late checks, no further one takes a thread. */
+    /** A validator may hang. While this many checks are overdue, new ones fail at once. */
     private static final int LATE_MAX = 8;
 
     private final Build build;
@@ -143,7 +143,7 @@ public final class LocalApplication implements Application {
             if (ofStart.isEmpty()) {
                 return accepted(verdict);
             }
-            return ofStart.stream().allMatch(checks::isOfPlaceholder) || checks.mayGoBack(state) ? accepted(partial)
+            return ofStart.stream().allMatch(checks::isOfPlaceholder) || checks.mayBeRollback(state) ? accepted(partial)
                     : rejected(ofStart, checks);
         }, workers).exceptionally(failure -> {
             // The message may contain a value.

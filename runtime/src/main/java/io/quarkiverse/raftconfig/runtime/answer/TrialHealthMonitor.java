@@ -70,7 +70,7 @@ public final class TrialHealthMonitor {
         String problem = null;
         boolean hasSeenWork = false;
         for (Judge judge : judges.get()) {
-            // Each of them must see what is usual.
+            // Ask every judge, even after a problem: each must record its baseline.
             String found = judge.problem(phase);
             problem = problem == null ? found : problem;
             looksAt.add(judge.looksAt());

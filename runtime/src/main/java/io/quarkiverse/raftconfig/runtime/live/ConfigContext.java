@@ -83,8 +83,8 @@ public final class ConfigContext implements InjectableContext {
     }
 
     /** @param packages of the application's own classes. {@code keptBy} names those rather than a library */
-    public void applicationHas(Set<String> packages) {
-        lastingCode.applicationHas(packages);
+    public void setApplicationPackages(Set<String> packages) {
+        lastingCode.setApplicationPackages(packages);
     }
 
     /** Called while {@code bean} is created. SmallRye Config lists names from a cache, so only the build can find that out. */
@@ -113,7 +113,7 @@ public final class ConfigContext implements InjectableContext {
      * @param isDependent whether the result belongs to the bean that injects it
      */
     <T extends @Nullable Object> T copying(String place, boolean isDependent, Callable<T> code) throws Exception {
-        return isDependent && lastingCode.isInLiveCreation() ? code.call() : lastingCode.by(place, code);
+        return isDependent && lastingCode.isInLiveCreation() ? code.call() : lastingCode.runAs(place, code);
     }
 
     /**
@@ -123,8 +123,8 @@ public final class ConfigContext implements InjectableContext {
      * @return null if the application's configuration has the right values for it
      */
     public @Nullable SmallRyeConfig heldConfig(Member into) {
-        LiveConfig running = config;
-        return running == null ? null : running.heldConfig(into, creation());
+        LiveConfig complete = config;
+        return complete == null ? null : complete.heldConfig(into, creation());
     }
 
     void updateSoon() {

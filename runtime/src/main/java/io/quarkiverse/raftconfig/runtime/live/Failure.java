@@ -37,7 +37,7 @@ final class Failure {
     }
 
     void log(SeenState state) {
-        RaftConfigLog.LOG.notFollowed(owner, state.revision(), reason);
+        RaftConfigLog.LOG.newValuesRejected(owner, state.revision(), reason);
     }
 
     @Override

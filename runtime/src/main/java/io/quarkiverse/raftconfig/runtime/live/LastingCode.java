@@ -30,14 +30,13 @@ import io.quarkus.runtime.Application;
  * may keep what it gets from a live mapping or bean, so each of its calls becomes a {@link Copy}. Thread-safe.
  * <p>
  * The build knows which code that is, which classes belong to the application, and which names each method of a mapping
- * returns.
- * The call stack only shows what ArC does not pass on: the method of a proxy that was called, and its caller.
+ * returns. The call stack only shows what ArC does not pass on: the method of a proxy that was called, and its caller.
  */
 final class LastingCode {
     private static final ThreadLocal<@Nullable Copier> OF_THREAD = new ThreadLocal<>();
 
     private final ConfigContext context;
-    /** How many threads run such code, and one for the start. Usually none does, and a call needs only this. */
+    /** The number of threads in such code, plus one during the start. While it is 0, a call checks nothing else. */
     private final AtomicInteger copiers = new AtomicInteger(1);
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private volatile Set<String> applicationPackages = Set.of();
@@ -45,10 +44,10 @@ final class LastingCode {
     /** Null before the first observer of the start: until then, the application has no threads of its own. */
     private volatile @Nullable Thread starter;
     /** Null until the beans have instances whose inputs are known. */
-    private volatile @Nullable LiveConfig config;
+    private volatile @Nullable LiveConfig begunWith;
 
     /**
-     * @param during the creation that was in progress when the code began. What a later one calls is that one's input
+     * @param during the live creation in progress when the code began. Calls by a later one are its inputs, not copies
      * @param creator null unless the code is the creation of a bean: then the class with which ArC creates it
      * @param outer the code that has called this one
      */
@@ -68,25 +67,25 @@ final class LastingCode {
      *
      * @param allReads whether it counts as a copy too if such code reads the configuration itself
      */
-    void startsOnThisThread(LiveConfig running, boolean allReads) {
+    void startsOnThisThread(LiveConfig config, boolean allReads) {
         starter = Thread.currentThread();
-        Map<String, String> lookedUp = running.schema().placesOfUnknownLifetime();
-        running.reads().onRead(name -> {
+        Map<String, String> lookedUp = config.schema().placesOfUnknownLifetime();
+        config.reads().onRead(name -> {
             String place = lookedUp.containsKey(name) ? lookedUp.get(name) : allReads && isRunning() ? place() : null;
-            if (place != null && !running.readers().hasRead(name) && !isCreatingProxy()) {
-                running.readers().addRead(name, copy(place, name::equals, running.state().get().hypothetical(), running));
+            if (place != null && !config.readers().hasCopyByRead(name) && !isCreatingProxy()) {
+                config.readers().addRead(name, copy(place, name::equals, config.state().get().hypothetical(), config));
             }
         });
     }
 
-    void applicationHas(Set<String> packages) {
+    void setApplicationPackages(Set<String> packages) {
         applicationPackages = packages;
     }
 
     /** Hands over the calls so far, and from now on each new one. */
-    void begin(LiveConfig running) {
-        config = running;
-        calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, running)));
+    void begin(LiveConfig config) {
+        begunWith = config;
+        calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, config)));
     }
 
     void startHasEnded() {
@@ -94,8 +93,8 @@ final class LastingCode {
         copiers.decrementAndGet();
     }
 
-    /** Calls {@code code} on this thread. What it calls is a copy of {@code place}. */
-    <T extends @Nullable Object> T by(String place, Callable<T> code) throws Exception {
+    /** Runs {@code code}, and records each live value that it gets as a copy by {@code place}. */
+    <T extends @Nullable Object> T runAs(String place, Callable<T> code) throws Exception {
         Copier outer = OF_THREAD.get();
         enter(new Copier(place, context.creation(), null, outer));
         try {
@@ -105,7 +104,7 @@ final class LastingCode {
         }
     }
 
-    /** This thread begins to create {@code bean}. What it calls until {@link #creationEnds} is a copy of that bean. */
+    /** This thread begins to create {@code bean}. Until {@link #creationEnds}, its calls are copies by that bean. */
     void creationBegins(Bean<?> bean) {
         enter(new Copier(bean.getBeanClass().getName(), context.creation(), bean.getClass(), OF_THREAD.get()));
     }
@@ -129,7 +128,7 @@ final class LastingCode {
         copiers.addAndGet((next == null ? 0 : 1) - (wasCopying ? 1 : 0));
     }
 
-    /** No interceptor is called if an injection fails, so such a creation is only known to have ended by the stack. */
+    /** ArC calls no interceptor if an injection fails. Only the stack shows that such a creation has ended. */
     private @Nullable Copier current() {
         Copier copier = OF_THREAD.get();
         while (copier != null && copier.creator != null && !isOnStack(copier.creator)) {
@@ -161,9 +160,9 @@ final class LastingCode {
             return;
         }
         Call call = new Call(place, used.bean, used.prefixes.isEmpty() ? "" : prefixOfCalledMethod(used.prefixes));
-        LiveConfig running = calls.add(call) ? config : null;
-        if (running != null) {
-            add(call, used, false, running);
+        LiveConfig config = calls.add(call) ? begunWith : null;
+        if (config != null) {
+            add(call, used, false, config);
             // The names are held now, and a round may have replaced that instance meanwhile.
             context.updateSoon();
         }
@@ -202,7 +201,7 @@ final class LastingCode {
         return isOfProxy(frame) || Config.class.isAssignableFrom(frame.getDeclaringClass());
     }
 
-    /** The scope is not asked for a method, but the proxy that asks it is on the stack. */
+    /** ArC does not pass the called method to the scope. The proxy's frame on the stack shows it. */
     private static String prefixOfCalledMethod(Map<String, String> prefixes) {
         return stack().walk(frames -> frames.dropWhile(it -> !isOfProxy(it)).takeWhile(LastingCode::isOfProxy)
                 .flatMap(it -> Stream.ofNullable(prefixes.get(it.getMethodName()))).findFirst().orElse(""));
@@ -221,16 +220,16 @@ final class LastingCode {
         return ClientProxy.class.isAssignableFrom(frame.getDeclaringClass());
     }
 
-    /** @param isEarly whether the call went to an earlier instance, which had the values of the start */
-    private void add(Call call, Creation used, boolean isEarly, LiveConfig running) {
+    /** @param hadValuesOfStart whether the call went to an earlier instance, which had the values of the start */
+    private void add(Call call, Creation used, boolean hadValuesOfStart, LiveConfig config) {
         List<Inputs> inputs = madeFrom(used).flatMap(it -> Stream.ofNullable(it.inputs)).toList();
-        HypotheticalState seen = isEarly || used.inputs == null ? running.held().atStart() : used.inputs.state();
+        HypotheticalState seen = hadValuesOfStart || used.inputs == null ? config.held().atStart() : used.inputs.state();
         String place = Creation.isMapping(call.bean) ? call.place
                 : call.place + ", which has called " + Creation.describe(call.bean);
-        running.readers().addCall(copy(place, name -> Name.isBelow(call.prefix, name)
-                && inputs.stream().anyMatch(it -> it.include(name) || (it.lists(name) && running.schema().mayBeElement(name))),
+        config.readers().addCall(copy(place, name -> Name.isBelow(call.prefix, name)
+                && inputs.stream().anyMatch(it -> it.include(name) || (it.lists(name) && config.schema().mayBeElement(name))),
                 seen,
-                running));
+                config));
     }
 
     private static Stream<Creation> madeFrom(Creation creation) {
@@ -238,8 +237,8 @@ final class LastingCode {
                 .filter(it -> it.isMadeLive && !Creation.isRestClient(it.bean)).flatMap(LastingCode::madeFrom));
     }
 
-    private Copy copy(String place, Predicate<String> names, HypotheticalState seen, LiveConfig running) {
-        SeenState now = running.state().get();
+    private Copy copy(String place, Predicate<String> names, HypotheticalState seen, LiveConfig config) {
+        SeenState now = config.state().get();
         // Other beans must not keep a tried value.
         return new Copy(place, names, seen, now.hasTrial() ? now.committed().after(List.of()) : seen, isOfStart());
     }

@@ -64,14 +64,14 @@ public class LiveRestClients implements ExtensionStart {
     private void configure(Class<?> type, RestClientBuilder builder) {
         ConfigContext context = ConfigContext.ofApplication();
         Bean<?> bean = context.beanInCreation();
-        LiveConfig running = context.config();
+        LiveConfig live = context.config();
         // A client that the application builds itself has settings of its own.
-        if (running == null || bean == null || interfaces(bean).noneMatch(type::equals)) {
+        if (live == null || bean == null || interfaces(bean).noneMatch(type::equals)) {
             return;
         }
-        prefixesOfHeaders(type).forEach(running.values()::dependOnNamesBelow);
+        prefixesOfHeaders(type).forEach(live.values()::dependOnNamesBelow);
         // Quarkus gives the defaults only to a client without headers of its own. A stored one must not take them away.
-        Map<String, String> headers = running.source().without(() -> headers(own(type))).isEmpty() ? headers(ALL)
+        Map<String, String> headers = live.source().without(() -> headers(own(type))).isEmpty() ? headers(ALL)
                 : new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.putAll(headers(own(type)));
         Settings now = new Settings(address(type), millis(type, CONNECT), millis(type, READ), headers);

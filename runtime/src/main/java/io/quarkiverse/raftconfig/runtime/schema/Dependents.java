@@ -53,7 +53,7 @@ public final class Dependents {
      * @param classNames those of them that it reads as classes
      * @param hidden the stored names that would give these a value
      */
-    public record RecordedStep(ExtensionStart.Step step, Set<String> inputs, Set<String> classNames, Set<String> hidden) {
+    record RecordedStep(ExtensionStart.Step step, Set<String> inputs, Set<String> classNames, Set<String> hidden) {
     }
 
     /** @param source that the application's {@code config} has */
@@ -189,8 +189,13 @@ public final class Dependents {
     }
 
     /** @param name without a profile */
-    public List<RecordedStep> stepsReading(String name) {
+    List<RecordedStep> stepsReading(String name) {
         return steps.isEmpty() ? List.of() : steps.stream().filter(it -> it.inputs.contains(name)).toList();
+    }
+
+    /** The owners of the {@link #stepsReading}, for people. */
+    public List<String> extensionsReading(String name) {
+        return stepsReading(name).stream().map(it -> it.step().owner()).toList();
     }
 
     List<ExtensionStart.MappingRule<?>> rulesOf(Class<?> mapping) {

@@ -116,7 +116,7 @@ public final class NextStart {
         List<StartupCheck> checks = new ArrayList<>();
         Stream.concat(affected.indirect().stream(), affected.revealed().stream()).map(Schema::withoutWildcards).distinct()
                 .filter(it -> !schema.declarationsOf(it).isEmpty())
-                .forEach(it -> checks.add(new ReaderCheck(it, affected, dependents.inputs(it), schema, values, config)));
+                .forEach(it -> checks.add(new DependentCheck(it, affected, dependents.inputs(it), schema, values, config)));
         among(groupsByPrefix, around).forEach(it -> checks.add(new MappingCheck(it, affected, schema, config, validator)));
         among(pointsByName, around).stream().filter(affected::concern)
                 .forEach(it -> checks.add(new InjectionCheck(it, affected, config)));

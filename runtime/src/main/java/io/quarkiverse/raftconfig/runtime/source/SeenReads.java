@@ -142,12 +142,12 @@ public final class SeenReads implements ConfigSourceInterceptor {
         return Objects.hashCode(value == null ? null : value.getValue());
     }
 
-    /** @param listener called by a reader with each name whose read is counted, and with those of the start */
+    /** @param listener called on the reading thread with each name whose read is counted, and with those of the start */
     public void onRead(Consumer<String> listener) {
         onRead = listener;
     }
 
-    /** @param listener called by a reader when {@link #pollPending} has one more name, so it must not block */
+    /** @param listener called on the reading thread when {@link #pollPending} has one more name, so it must not block */
     public void startHasEnded(Runnable listener) {
         onPending = listener;
     }

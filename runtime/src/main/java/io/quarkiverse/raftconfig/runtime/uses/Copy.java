@@ -10,8 +10,8 @@ import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
  * @param place that code, for people
  * @param names true for the names that it has seen, without profiles
  * @param seen the state whose values it has seen
- * @param stored the same, or the stored state of that time if it has seen values of a trial
- * @param isOfStart whether the start has made it. Other instances may not have a later one
+ * @param stored {@code seen} without the values of a trial
+ * @param isOfStart whether it was made during the start. Only then does every instance have it
  */
 public record Copy(String place, Predicate<String> names, HypotheticalState seen, HypotheticalState stored, boolean isOfStart) {
 }

@@ -22,9 +22,8 @@ import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.Trait;
 
 /**
- * The values that {@link Reader.MadeLive} readers get. With {@code live=safe}, a name is held if another reader keeps its
- * value:
- * then they get that value too. Thread-safe.
+ * The values for all that the setting {@code live} has made live. With {@code live=safe}, a name is held if a {@link Reader}
+ * keeps its value: then all of these get that value too. Thread-safe.
  */
 public final class HeldValues {
     private final Dependents dependents;
@@ -54,12 +53,12 @@ public final class HeldValues {
 
     /** The state that the application has read first. */
     public HypotheticalState atStart() {
-        return readers.start().state();
+        return readers.stateAtStart();
     }
 
     /** Returns {@code newest} itself unless a held name has changed. May block. */
     public ApplicationState in(SeenState newest) {
-        if (!readers.start().holdsNames()) {
+        if (!readers.holdsNames()) {
             return newest;
         }
         int copies = readers.countCopies();

@@ -61,13 +61,13 @@ public final class OldValues {
         this.readers = readers;
         this.seen = seen;
         this.config = config;
-        this.atStart = readers.start().state();
+        this.atStart = readers.stateAtStart();
         this.state = state;
     }
 
     /** The classes whose beans keep the values of the time at which they are created. */
     public Set<String> keepingClasses() {
-        if (readers.start().holdsNames()) {
+        if (readers.holdsNames()) {
             // They get the values of the start.
             return Set.of();
         }
@@ -89,7 +89,7 @@ public final class OldValues {
         last = state.get();
     }
 
-    /** To be called after each change: a bean that is new now was created before it. */
+    /** Called after each change. A bean that has appeared since the last call was created with the previous state. */
     public synchronized void changed(SeenState now) {
         SeenState before = last;
         if (before != null && !missing.isEmpty()) {
@@ -164,7 +164,7 @@ public final class OldValues {
         Stream<HypotheticalState> kept = Stream
                 .of(Stream.of(atStart), created.values().stream().flatMap(List::stream), readers.copies().map(Copy::seen))
                 .flatMap(it -> it);
-        // Code may have read a value that was written since, and has gone again.
+        // Code may have read a value that was written after the start and removed again.
         return Stream.concat(now.differences(kept).stream().map(it -> Name.of(it).withoutProfile()),
                 seen.readFromStoreSinceStart()).collect(Collectors.toSet());
     }
@@ -181,7 +181,7 @@ public final class OldValues {
             return differs(compared, atStart, true, now);
         }
         List<Declaration> declared = schema.declarationsOf(keeping.name()).stream().filter(it -> !it.isExpression()).toList();
-        boolean hasLastRead = !readers.start().holdsNames() && declared.stream().noneMatch(Declaration::live)
+        boolean hasLastRead = !readers.holdsNames() && declared.stream().noneMatch(Declaration::live)
                 && seen.readsSinceStart(compared) <= (declared.size() == 1 ? 1 : 0);
         return statesOf(place).stream().anyMatch(then -> differs(compared, then, hasLastRead, now));
     }
@@ -193,7 +193,7 @@ public final class OldValues {
     }
 
     /**
-     * Through the configuration, so that profiles and other sources count.
+     * Compares through the configuration, so that profiles and other sources count.
      *
      * @param hasLastRead whether the place has the value that was read last. That is more exact: the state may have changed
      *        while the application started

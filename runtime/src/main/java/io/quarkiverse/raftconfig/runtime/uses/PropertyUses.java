@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 
 /**
  * Whether and when the application on this node uses a property, by its {@link Readers}. A read that has not happened yet can't
- * be seen, so the answer for a name can rise from unused to restart and to live. Thread-safe.
+ * be seen, so a name can change from unused to restart, and then to live. Thread-safe.
  */
 public final class PropertyUses {
     private final Schema schema;
@@ -67,7 +67,11 @@ public final class PropertyUses {
         soon.run();
     }
 
-    /** The {@code effect} of a write: when the application has a new value of {@code name}, whatever its profile. May block. */
+    /**
+     * The {@code effect} of a write of {@code name}, whatever its profile. With {@code live=safe} it is a restart if any
+     * {@link Reader} keeps its value, which <em>holds</em> the name. Otherwise it is the earliest effect among the readers. May
+     * block.
+     */
     public Effect effect(String name) {
         dependents.refresh();
         List<Reader> found = readersOf(name);
@@ -78,7 +82,7 @@ public final class PropertyUses {
     /** When {@code place} sees a new value. For a held name that is a restart, even if the place asks for it. May block. */
     Effect effect(Declaration place) {
         dependents.refresh();
-        boolean isHeld = readers.start().holdsNames() && isHeld(readersOf(place.name()));
+        boolean isHeld = readers.holdsNames() && isHeld(readersOf(place.name()));
         return isHeld && place.live() ? Effect.RESTART : earliest(readers.classify(place, place.name()).toList(), isHeld);
     }
 
@@ -87,11 +91,11 @@ public final class PropertyUses {
     }
 
     private boolean isHeld(List<Reader> found) {
-        return readers.start().holdsNames() && found.stream().anyMatch(Reader::keepsValue);
+        return readers.holdsNames() && found.stream().anyMatch(Reader::keepsValue);
     }
 
     private boolean isHeldEverywhere(List<Reader> found) {
-        return readers.start().holdsNames() && found.stream().anyMatch(Reader::keepsValueEverywhere);
+        return readers.holdsNames() && found.stream().anyMatch(Reader::keepsValueEverywhere);
     }
 
     private static Effect earliest(List<Reader> found, boolean isHeld) {
@@ -123,7 +127,7 @@ public final class PropertyUses {
     /** The places that never get a stored value of {@code name}, because they are created before the node starts. */
     public SortedSet<String> ignoredBy(String name) {
         SortedSet<String> places = new TreeSet<>();
-        for (Reader reader : readers.start().earlyClasses().isEmpty() ? List.<Reader> of() : readersOf(name)) {
+        for (Reader reader : readers.mayBeEarly() ? readersOf(name) : List.<Reader> of()) {
             if (reader instanceof Reader.Early early) {
                 places.add(early.place());
             }
@@ -139,7 +143,7 @@ public final class PropertyUses {
                 && !(isOfInactiveProfile(name) && names.isTriedForApplication(name));
     }
 
-    /** For a name without a live reader. Only a declaration can show it: code that has read a name once may read it again. */
+    /** Only for a name without a live reader. A read alone does not show this, because the code may read the name again. */
     private boolean isReadOnlyAtStart(String name) {
         List<Declaration> places = schema.declarationsOf(name);
         return places.isEmpty() ? schema.effect(name) != Effect.UNUSED

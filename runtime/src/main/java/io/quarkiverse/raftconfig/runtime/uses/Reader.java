@@ -10,18 +10,18 @@ import io.quarkiverse.raftconfig.runtime.schema.Declaration;
  * <p>
  * A write has the earliest {@link #effect} among the readers of its name. With {@code live=safe}, one reader that
  * {@linkplain #keepsValue keeps its value} <em>holds</em> the name: then the write says {@code restart}, and
- * {@link MadeLive} readers keep the old value too.
+ * {@link Anonymous#MADE_LIVE} readers keep the old value too.
  */
 sealed interface Reader {
 
-    /**
-     * Code that asks for new values: a {@code LiveValue}, a {@code Supplier}, a {@code @ConfigScoped} bean, a frequent read.
-     */
-    record Asking() implements Reader {
-    }
-
-    /** A bean, mapping or setting that is live only because of the setting {@code live}. */
-    record MadeLive() implements Reader {
+    /** Readers that keep no old value. No answer names them, so they have no place. */
+    enum Anonymous implements Reader {
+        /** Asks for new values: a {@code LiveValue}, a {@code Supplier}, a {@code @ConfigScoped} bean, a frequent read. */
+        ASKING,
+        /** A bean, mapping or setting that is live only because of the setting {@code live}. */
+        MADE_LIVE,
+        /** May or may not get new values, so it counts as needing a restart. */
+        UNCERTAIN
     }
 
     /**
@@ -41,24 +41,20 @@ sealed interface Reader {
     record Copying(String name, Copy copy) implements Reader {
     }
 
-    /** Is not known to get a new value, and not known to keep the old one. Only a restart is certain to reach it. */
-    record Uncertain() implements Reader {
-    }
-
     /** Gets its value before the node starts. It does so at each start, so it never has a stored value. */
     record Early(String place) implements Reader {
     }
 
     /** When this reader gets a new value. */
     default Effect effect(boolean isHeld) {
-        if (this instanceof Asking) {
+        if (this == Anonymous.ASKING) {
             return Effect.LIVE;
-        } else if (this instanceof MadeLive) {
+        } else if (this == Anonymous.MADE_LIVE) {
             return isHeld ? Effect.RESTART : Effect.LIVE;
-        } else if (this instanceof Keeping || this instanceof Uncertain) {
+        } else if (this instanceof Keeping || this == Anonymous.UNCERTAIN) {
             return Effect.RESTART;
         } else if (this instanceof Copying || this instanceof Early) {
-            // A copy is no use of its own: the reader from which it was made has the effect.
+            // A copy does not count as a use: its source does. An early reader never gets a stored value.
             return Effect.UNUSED;
         }
         throw new AssertionError("unhandled reader: " + this);

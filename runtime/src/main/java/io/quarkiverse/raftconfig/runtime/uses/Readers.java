@@ -1,5 +1,8 @@
 package io.quarkiverse.raftconfig.runtime.uses;
 
+import static io.quarkiverse.raftconfig.runtime.uses.Reader.Anonymous.UNCERTAIN;
+import static io.quarkiverse.raftconfig.runtime.uses.Reader.Anonymous.MADE_LIVE;
+import static io.quarkiverse.raftconfig.runtime.uses.Reader.Anonymous.ASKING;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +22,9 @@ import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.SeenReads;
-import io.quarkiverse.raftconfig.runtime.uses.Reader.Asking;
 import io.quarkiverse.raftconfig.runtime.uses.Reader.Copying;
 import io.quarkiverse.raftconfig.runtime.uses.Reader.Early;
 import io.quarkiverse.raftconfig.runtime.uses.Reader.Keeping;
-import io.quarkiverse.raftconfig.runtime.uses.Reader.MadeLive;
-import io.quarkiverse.raftconfig.runtime.uses.Reader.Uncertain;
 
 /**
  * Finds each {@link Reader} of a name on this instance. It combines what the build knows (the {@link Schema}) with what has
@@ -36,27 +36,29 @@ public final class Readers {
     private final SeenReads seen;
     private final Dependents dependents;
     private final LiveParts parts;
-    private final Start start;
+    private final HypotheticalState stateAtStart;
+    private final Set<String> earlyClasses;
+    private final boolean holdsNames;
 
     /** Made by calling a live bean or mapping. */
-    private final List<Copy> calls = new CopyOnWriteArrayList<>();
+    private final List<Copy> copiesByCall = new CopyOnWriteArrayList<>();
     /** Made by reading the configuration, by the name that was read. */
-    private final Map<String, Copy> reads = new ConcurrentHashMap<>();
+    private final Map<String, Copy> copiesByRead = new ConcurrentHashMap<>();
 
     /**
-     * @param state that the application has read first
+     * @param stateAtStart that the application has read first
      * @param earlyClasses the classes of the beans that were created before the node started
      * @param holdsNames whether a reader that keeps its value holds the name: {@code live=safe}
      */
-    public record Start(HypotheticalState state, Set<String> earlyClasses, boolean holdsNames) {
-    }
-
-    public Readers(Schema schema, SeenReads seen, Dependents dependents, LiveParts parts, Start start) {
+    public Readers(Schema schema, SeenReads seen, Dependents dependents, LiveParts parts, HypotheticalState stateAtStart,
+            Set<String> earlyClasses, boolean holdsNames) {
         this.schema = schema;
         this.seen = seen;
         this.dependents = dependents;
         this.parts = parts;
-        this.start = start;
+        this.stateAtStart = stateAtStart;
+        this.earlyClasses = earlyClasses;
+        this.holdsNames = holdsNames;
     }
 
     /**
@@ -69,13 +71,13 @@ public final class Readers {
         for (String dependent : dependents.of(name)) {
             // Only a stored log level is applied at once. A deployed one that refers to a property is read once.
             List<Reader> indirect = isLogLevel(dependent)
-                    ? withCopies(dependent, List.of(), keepersByRead(dependent, List.of()))
+                    ? withCopies(dependent, List.of(), keepingReadersOf(dependent, List.of()))
                     : directlyOf(dependent);
             boolean canBeKept = !isLogLevel(name) && !isOtherNameOfLiveSetting(dependent, name);
             indirect.stream().filter(it -> canBeKept || !it.keepsValue()).forEach(found::add);
         }
         if (isReadByExtension(name)) {
-            found.add(new Uncertain());
+            found.add(UNCERTAIN);
         }
         return found;
     }
@@ -83,7 +85,7 @@ public final class Readers {
     /** The readers of {@code name} itself. */
     List<Reader> directlyOf(String name) {
         if (isLogLevel(name)) {
-            return List.of(new Asking());
+            return List.of(ASKING);
         }
         List<Declaration> declared = schema.declarationsOf(name);
         List<Declaration> inCode = declared.stream().filter(it -> !it.isExpression()).toList();
@@ -92,10 +94,10 @@ public final class Readers {
 
         List<Reader> found = new ArrayList<>();
         for (Declaration place : declared) {
-            classify(place, name).forEach(it -> found.add(isOnlyLookedUp && it.keepsValue() ? new Uncertain() : it));
+            classify(place, name).forEach(it -> found.add(isOnlyLookedUp && it.keepsValue() ? UNCERTAIN : it));
         }
         if (isReadOften(name)) {
-            found.add(new Asking());
+            found.add(ASKING);
         } else if (isOnlyLookedUp) {
             found.addAll(classifyReads(name, declared, inCode));
         }
@@ -106,18 +108,18 @@ public final class Readers {
     Stream<Reader> classify(Declaration place, String name) {
         Reader keeping = new Keeping(place.declaredBy(), name, place);
         if (place.live()) {
-            Reader live = place.isMadeLive() || place.isExpression() ? new MadeLive() : new Asking();
+            Reader live = place.isMadeLive() || place.isExpression() ? MADE_LIVE : ASKING;
             return place.has(Trait.ALSO_KEPT) ? Stream.of(live, keeping) : Stream.of(live);
         } else if (place.has(Trait.LIFETIME_UNKNOWN)) {
             // The filter of a REST client, for instance, is created anew with each client.
             String whole = Schema.withoutWildcards(place.name());
             return Stream.of(liveReaderOf(whole)
-                    .orElseGet(() -> getsNewValues(whole) || isReadOften(whole) ? new Uncertain() : keeping));
+                    .orElseGet(() -> getsNewValues(whole) || isReadOften(whole) ? UNCERTAIN : keeping));
         } else if (isEarly(place)) {
             return Stream.of(new Early(place.declaredBy()));
         }
         boolean keeps = !place.isExpression() && (place.mapped() || place.has(Trait.INJECTED) || !isReadOften(place.name()));
-        return Stream.of(keeps ? keeping : new Uncertain());
+        return Stream.of(keeps ? keeping : UNCERTAIN);
     }
 
     /** The readers of a name that nothing injects, and that is not read often. */
@@ -126,33 +128,33 @@ public final class Readers {
         if (!isOfQuarkus && !seen.names().contains(name)) {
             return List.of();
         } else if (schema.effect(name) != Effect.LIVE && !parts.rereads(name)) {
-            return keepersByRead(name, inCode);
+            return keepingReadersOf(name, inCode);
         }
         // A live bean may have read a declared name, or one of Quarkus, only for another bean that was created on the way.
-        return List.of(declared.isEmpty() && !isOfQuarkus ? liveReaderOf(name).orElseGet(Uncertain::new) : new Uncertain());
+        return List.of(declared.isEmpty() && !isOfQuarkus ? liveReaderOf(name).orElse(UNCERTAIN) : UNCERTAIN);
     }
 
     /** Empty unless a live value, bean or setting has read {@code name}. */
     private Optional<Reader> liveReaderOf(String name) {
-        return !parts.rereads(name) ? Optional.empty() : Optional.of(parts.asksFor(name) ? new Asking() : new MadeLive());
+        return !parts.rereads(name) ? Optional.empty() : Optional.of(parts.asksFor(name) ? ASKING : MADE_LIVE);
     }
 
     /** The places that have read {@code name} once, as far as they are known. */
-    private List<Reader> keepersByRead(String name, List<Declaration> inCode) {
+    private List<Reader> keepingReadersOf(String name, List<Declaration> inCode) {
         List<String> known = Stream.concat(inCode.stream().map(Declaration::declaredBy),
-                dependents.stepsReading(name).stream().map(it -> it.step().owner())).toList();
+                dependents.extensionsReading(name).stream()).toList();
         return (known.isEmpty() ? List.of("a read of " + PropertyName.printable(name)) : known).stream()
                 .<Reader> map(place -> new Keeping(place, name, null)).toList();
     }
 
     private List<Reader> withCopies(String name, List<Declaration> inCode, List<Reader> others) {
         List<Reader> found = new ArrayList<>(others);
-        Copy read = reads.get(name);
+        Copy read = copiesByRead.get(name);
         // If another reader keeps the value, the read was probably made for that one.
         if (read != null && others.stream().noneMatch(Reader::keepsValue) && isReadACopy(name, inCode)) {
             found.add(new Copying(name, read));
         }
-        calls.stream().filter(it -> it.names().test(name)).forEach(it -> found.add(new Copying(name, it)));
+        copiesByCall.stream().filter(it -> it.names().test(name)).forEach(it -> found.add(new Copying(name, it)));
         return found;
     }
 
@@ -185,12 +187,12 @@ public final class Readers {
     }
 
     private boolean isReadByExtension(String name) {
-        return !dependents.stepsReading(name).isEmpty();
+        return !dependents.extensionsReading(name).isEmpty();
     }
 
     private boolean isEarly(Declaration place) {
         // Other methods with injected parameters are called later, such as producers and observers.
-        return !place.live() && !place.mapped() && start.earlyClasses.contains(place.declaredIn())
+        return !place.live() && !place.mapped() && earlyClasses.contains(place.declaredIn())
                 && (!place.member().endsWith(")") || place.member().startsWith("<init>("));
     }
 
@@ -204,28 +206,36 @@ public final class Readers {
         return LogLevel.category(name) != null;
     }
 
-    Start start() {
-        return start;
+    HypotheticalState stateAtStart() {
+        return stateAtStart;
+    }
+
+    boolean holdsNames() {
+        return holdsNames;
+    }
+
+    boolean mayBeEarly() {
+        return !earlyClasses.isEmpty();
     }
 
     public void addCall(Copy copy) {
-        calls.add(copy);
+        copiesByCall.add(copy);
     }
 
     /** Only the first read of a name counts. It is ignored as long as nothing else gets new values of that name. */
     public void addRead(String name, Copy copy) {
-        reads.putIfAbsent(name, copy);
+        copiesByRead.putIfAbsent(name, copy);
     }
 
-    public boolean hasRead(String name) {
-        return reads.containsKey(name);
+    public boolean hasCopyByRead(String name) {
+        return copiesByRead.containsKey(name);
     }
 
     Stream<Copy> copies() {
-        return Stream.concat(calls.stream(), reads.values().stream());
+        return Stream.concat(copiesByCall.stream(), copiesByRead.values().stream());
     }
 
     int countCopies() {
-        return calls.size() + reads.size();
+        return copiesByCall.size() + copiesByRead.size();
     }
 }

@@ -173,7 +173,7 @@ class FollowersOfMembersTest {
         }
 
         @Override
-        public Frame.Report below() {
+        public Frame.Report total() {
             return Frame.Report.NONE;
         }
 
@@ -211,7 +211,7 @@ class FollowersOfMembersTest {
     private static Followers followers(CompletionStage<Reply.Awaited> awaited) {
         return new Followers() {
             @Override
-            public Frame.Report below() {
+            public Frame.Report total() {
                 return Frame.Report.NONE;
             }
 

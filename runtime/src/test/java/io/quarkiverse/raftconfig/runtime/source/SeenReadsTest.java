@@ -31,7 +31,7 @@ class SeenReadsTest {
     private final Dependents dependents = new Dependents(schema, config, source, seen, List::of);
     private final LiveParts parts = new LiveParts(ClearState.EMPTY::seen, Runnable::run);
     private final PropertyUses uses = new PropertyUses(schema, seen, dependents,
-            new Readers(schema, seen, dependents, parts, new Readers.Start(ClearState.EMPTY.after(List.of()), Set.of(), false)),
+            new Readers(schema, seen, dependents, parts, ClearState.EMPTY.after(List.of()), Set.of(), false),
             names, config.getProfiles());
 
     @Test

@@ -111,7 +111,7 @@ class ReadersTest {
         assertThat(application.keptBy("rate")).containsExactly("a read of rate");
 
         application.read("rate", SeenReads.SEVERAL);
-        assertThat(application.readers.of("rate")).containsExactly(new Reader.Asking());
+        assertThat(application.readers.of("rate")).containsExactly(Reader.Anonymous.ASKING);
     }
 
     @Test
@@ -144,7 +144,7 @@ class ReadersTest {
                     .withDefaultValues(Map.of("banner", "${sign:none}", "quarkus.log.level", "${verbosity:INFO}")).build();
             Dependents dependents = new Dependents(schema, config, source, seen, List::of);
             readers = new Readers(schema, seen, dependents, new LiveParts(ClearState.EMPTY::seen, Runnable::run),
-                    new Readers.Start(EMPTY, Set.of("Filter"), holdsNames));
+                    EMPTY, Set.of("Filter"), holdsNames);
             uses = new PropertyUses(schema, seen, dependents, readers,
                     new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of());
             oldValues = new OldValues(schema, dependents, readers, seen, new HypotheticalConfig(schema, config, source,

@@ -127,7 +127,7 @@ public final class EffectiveReads {
                 && (last == null || name.compareTo(last) <= 0);
         SortedMap<String, SortedSet<String>> own = oldValues.find(isOnPage);
         SortedMap<String, Long> ofFollowers = node.followers().outdated().byName();
-        ArrayNode list = view.put("followers", node.followers().below().followers()).putArray("restartPending");
+        ArrayNode list = view.put("followers", node.followers().total().followers()).putArray("restartPending");
         Stream.concat(own.keySet().stream(), ofFollowers.keySet().stream().filter(isOnPage)).sorted().distinct()
                 .forEach(name -> {
                     ObjectNode application = list.addObject().put("name", name)

@@ -125,7 +125,7 @@ public final class StatusReads {
         if (status.isFollower()) {
             view.put("ageMillis", node.ageMillis());
         }
-        Frame.Report followers = node.followers().below();
+        Frame.Report followers = node.followers().total();
         view.putObject("followers").put("count", followers.followers())
                 .put("lowestRevision", followers.followers() == 0 ? null : followers.lowestRevision())
                 .put("restartPending", node.followers().outdated().instances());

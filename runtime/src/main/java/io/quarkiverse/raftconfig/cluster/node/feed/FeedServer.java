@@ -167,7 +167,7 @@ final class FeedServer implements Followers {
     }
 
     @Override
-    public Frame.Report below() {
+    public Frame.Report total() {
         return below;
     }
 
@@ -195,8 +195,8 @@ final class FeedServer implements Followers {
     }
 
     @Override
-    public CompletionStage<Frame.Census> census() {
-        return stopped ? Followers.NONE.census() : CompletableFuture.supplyAsync(serving.census()::instances, loop::execute);
+    public CompletionStage<Frame.Census> instances() {
+        return stopped ? Followers.NONE.instances() : CompletableFuture.supplyAsync(serving.census()::instances, loop::execute);
     }
 
     @Override

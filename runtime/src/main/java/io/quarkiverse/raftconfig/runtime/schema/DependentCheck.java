@@ -8,7 +8,7 @@ import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.smallrye.config.ConfigValue;
 
 /** A declared property that gets its value from a written name must have a valid one. */
-record ReaderCheck(String reader, AffectedNames affected, References.Inputs inputs, Schema schema, DeclaredValues values,
+record DependentCheck(String dependent, AffectedNames affected, References.Inputs inputs, Schema schema, DeclaredValues values,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override
@@ -18,15 +18,15 @@ record ReaderCheck(String reader, AffectedNames affected, References.Inputs inpu
 
     @Override
     public List<Violation> problems(HypotheticalState state, boolean quick) {
-        ConfigValue value = config.showing(state, () -> config.value(reader));
+        ConfigValue value = config.showing(state, () -> config.value(dependent));
         if (value.hasProblems()) {
             // The default of an injection point does not replace an expression that refers to nothing.
-            return schema.declarationsOf(reader).stream().filter(it -> !it.mapped() && !it.optional())
-                    .map(it -> StartupCheck.missing(reader, it.declaredBy(), "")).toList();
+            return schema.declarationsOf(dependent).stream().filter(it -> !it.mapped() && !it.optional())
+                    .map(it -> StartupCheck.missing(dependent, it.declaredBy(), "")).toList();
         }
-        List<String> problems = value.getValue() == null ? List.of() : values.problemsWhereDeclared(reader, value.getValue());
-        String shown = PropertyName.printable(reader);
-        return problems.stream().map(it -> affected.violation(reader, (inputs.referenced().isEmpty()
+        List<String> problems = value.getValue() == null ? List.of() : values.problemsWhereDeclared(dependent, value.getValue());
+        String shown = PropertyName.printable(dependent);
+        return problems.stream().map(it -> affected.violation(dependent, (inputs.referenced().isEmpty()
                 ? "changes the value of " + shown
                 : "changes what the expression of " + shown + " gives") + ", and that " + it)).toList();
     }
