@@ -78,7 +78,7 @@ class ArchitectureTest {
         arrows.put(".cluster.follow", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"),
                 ours("properties.state"), ours("cluster.ask.model")));
         arrows.put(".cluster.trial", List.of(ours("raft"), ours("cluster.follow"), ours("cluster.ask.model")));
-        arrows.put(".cluster.ports", List.of(ours("properties.name"),ours("raft"), ours("properties.state"), ROOT));
+        arrows.put(".cluster.ports", List.of(ours("properties.name"), ours("raft"), ours("properties.state"), ROOT));
         List<String> node = List.of(ours("raft"), ours("cluster.ports"), ours("properties.state"), ROOT, "org.jboss.logging..");
         arrows.put(".cluster.node.host", node);
         arrows.put(".cluster.node.snapshot", and(node, "cluster.node.host"));
@@ -129,10 +129,12 @@ class ArchitectureTest {
                         MICROPROFILE_CONFIG, VALIDATION,
                         "io.smallrye.common.net..", "org.pcollections..", "io.smallrye.common.expression..",
                         "io.quarkus.arc.impl..", "io.quarkus.runtime"));
-        arrows.put(".runtime.uses", and(List.of(ROOT, SMALLRYE_CONFIG), "properties.name", "properties.state", "cluster.ask.model",
-                "runtime.source", "runtime.schema"));
+        arrows.put(".runtime.uses",
+                and(List.of(ROOT, SMALLRYE_CONFIG), "properties.name", "properties.state", "cluster.ask.model",
+                        "runtime.source", "runtime.schema"));
         arrows.put(".runtime.live",
-                List.of(ROOT, ours("runtime.uses"), ours("cluster.ports"), "io.quarkus.runtime", ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("properties.state"),
+                List.of(ROOT, ours("runtime.uses"), ours("cluster.ports"), "io.quarkus.runtime", ours("properties.name"),
+                        ours("runtime.schema"), ours("runtime.source"), ours("properties.state"),
                         ours("cluster.trial"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG,
                         MUTINY, "io.quarkus.arc..", "jakarta.."));
@@ -172,9 +174,11 @@ class ArchitectureTest {
         arrows.put(".rest.spring", and(http, "rest.http", "rest.access", "runtime.source"));
         arrows.put(".rest.cluster",
                 and(http, "rest.http", "rest.access", "cluster.node", "cluster.node.trial", "cluster.ports", "cluster.follow",
-                        "cluster.ask", "cluster.ask.model", "runtime.source", "runtime.schema", "runtime.uses", "properties.secrets"));
+                        "cluster.ask", "cluster.ask.model", "runtime.source", "runtime.schema", "runtime.uses",
+                        "properties.secrets"));
         List<String> properties = and(http, "rest.http", "rest.access", "cluster.node", "cluster.node.trial", "cluster.ports",
-                "cluster.follow", "cluster.trial", "cluster.ask", "cluster.ask.model", "runtime.source", "runtime.schema", "runtime.uses",
+                "cluster.follow", "cluster.trial", "cluster.ask", "cluster.ask.model", "runtime.source", "runtime.schema",
+                "runtime.uses",
                 "properties.secrets");
         arrows.put(".rest.properties", properties);
         arrows.put(".rest.imports", and(properties, "rest.properties", "rest.files"));
@@ -305,7 +309,8 @@ class ArchitectureTest {
     void nothingThatFacesClientsOrTheApplicationReadsTheStoredState() {
         Set<String> withoutNames = Set.of("visible", "revision", "repairs", "sizeBytes");
         noClasses().that()
-                .resideInAnyPackage(ours("rest.."), ours("writes.client"), ours("runtime.source"), ours("runtime.schema"), ours("runtime.uses"),
+                .resideInAnyPackage(ours("rest.."), ours("writes.client"), ours("runtime.source"), ours("runtime.schema"),
+                        ours("runtime.uses"),
                         ours("health"))
                 .should().accessTargetWhere(DescribedPredicate.describe("internal names",
                         (JavaAccess<?> access) -> access.getTargetOwner().isEquivalentTo(InternalNames.class)

@@ -64,7 +64,7 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
         Dependents dependents = new Dependents(schema, config, sourcePhase.source(), seen, ApplicationPhase::extensions);
         Readers readers = new Readers(schema, seen, dependents, configPhase.parts(),
                 sourcePhase.attempt().first().hypothetical(), sourcePhase.earlyClasses(),
-                        config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames());
+                config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames());
         PropertyUses uses = new PropertyUses(schema, seen, dependents, readers, names, configPhase.profiles());
         HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, sourcePhase.source(), seen,
                 sourcePhase.recipe(), configPhase.classes());
@@ -128,7 +128,8 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
                 .computeIfAbsent(new FailedPlace(rejection.place(), rejection.reason()), place -> new ArrayList<>())
                 .addAll(rejection.names()));
         StartupValues values = sourcePhase().values();
-        return Instances.one(id, sourcePhase().node().state().revision(), oldValues.find(name -> true).keySet(), failed.keySet())
+        return Instances
+                .one(id, sourcePhase().node().state().revision(), oldValues.find(name -> true).keySet(), failed.keySet())
                 .with(failed, values.areAll() ? Map.of() : Map.of(id, values.setting()));
     }
 

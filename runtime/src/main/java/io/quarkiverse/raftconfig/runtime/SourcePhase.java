@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.cluster.node.Node;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Singleton;
 
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
@@ -53,7 +53,8 @@ record SourcePhase(EmbeddedNode embedded, Schema schema, ConfigRecipe recipe, Se
         Forms forms = new Forms(schema::isMap, schema::isMappedMap, schema::isSingle);
         OwnProperties own = settings.application()
                 .map(name -> new OwnProperties(name, profiles, forms, embedded.nameRules()::namesOfSetting)).orElse(null);
-        RaftConfigSource source = new RaftConfigSource(values.state(), embedded.nameRules()::isProtected, unlistedNames, forms, own,
+        RaftConfigSource source = new RaftConfigSource(values.state(), embedded.nameRules()::isProtected, unlistedNames, forms,
+                own,
                 settings.ordinal(), expressions, embedded::onNotifier, embedded.node().limits());
         SeenState first = values.state().get();
         List<String> unlisted = first.properties().keySet().stream().filter(unlistedNames).toList();

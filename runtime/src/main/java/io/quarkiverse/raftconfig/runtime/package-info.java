@@ -1,6 +1,6 @@
 /**
- * Group 5 of 5: connects the node to Quarkus and the application. Start reading at {@link RaftConfigSourceFactory}, which starts the
- * node before any bean exists.
+ * Group 5 of 5: connects the node to Quarkus and the application. Start reading at {@link RaftConfigSourceFactory}, which
+ * starts the node before any bean exists.
  * <ul>
  * <li>{@code settings} reads the settings of this extension;
  * <li>{@code source} is the config source;

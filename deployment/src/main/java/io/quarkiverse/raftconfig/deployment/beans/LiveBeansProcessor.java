@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.deployment.beans;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +22,7 @@ import org.jboss.logging.Logger;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.runtime.live.StayingBeans;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;

@@ -1,10 +1,10 @@
 package io.quarkiverse.raftconfig.deployment.schema;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import org.jboss.jandex.DotName;
 import org.jboss.logging.Logger;
 
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.runtime.platform.SchedulerInsides;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;

@@ -1,9 +1,9 @@
 package io.quarkiverse.raftconfig.runtime.live;
 
-import java.util.Optional;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;

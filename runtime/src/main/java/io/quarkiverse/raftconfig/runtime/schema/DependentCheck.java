@@ -24,7 +24,8 @@ record DependentCheck(String dependent, AffectedNames affected, References.Input
             return schema.declarationsOf(dependent).stream().filter(it -> !it.mapped() && !it.optional())
                     .map(it -> StartupCheck.missing(dependent, it.declaredBy(), "")).toList();
         }
-        List<String> problems = value.getValue() == null ? List.of() : values.problemsWhereDeclared(dependent, value.getValue());
+        List<String> problems = value.getValue() == null ? List.of()
+                : values.problemsWhereDeclared(dependent, value.getValue());
         String shown = PropertyName.printable(dependent);
         return problems.stream().map(it -> affected.violation(dependent, (inputs.referenced().isEmpty()
                 ? "changes the value of " + shown

@@ -1,10 +1,7 @@
 package io.quarkiverse.raftconfig.runtime.source;
 
-import io.smallrye.config.ConfigSourceInterceptorContext;
-import io.smallrye.config.ConfigSourceInterceptor;
-import jakarta.annotation.Priority;
-import java.util.Iterator;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -16,9 +13,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import jakarta.annotation.Priority;
+
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.smallrye.config.ConfigSourceInterceptor;
+import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
 
 /**

@@ -1,8 +1,9 @@
 package io.quarkiverse.raftconfig.runtime.uses;
 
-import static io.quarkiverse.raftconfig.runtime.uses.Reader.Anonymous.UNCERTAIN;
-import static io.quarkiverse.raftconfig.runtime.uses.Reader.Anonymous.MADE_LIVE;
 import static io.quarkiverse.raftconfig.runtime.uses.Reader.Anonymous.ASKING;
+import static io.quarkiverse.raftconfig.runtime.uses.Reader.Anonymous.MADE_LIVE;
+import static io.quarkiverse.raftconfig.runtime.uses.Reader.Anonymous.UNCERTAIN;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

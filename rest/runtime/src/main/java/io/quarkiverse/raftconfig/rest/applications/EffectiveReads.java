@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
-import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -20,6 +19,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -34,11 +34,11 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
+import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.runtime.uses.OldValues;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.runtime.uses.Usages;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 

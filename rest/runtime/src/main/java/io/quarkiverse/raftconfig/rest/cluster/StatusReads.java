@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.rest.cluster;
 
-import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.Degradation;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.ClusterId;
@@ -29,9 +29,9 @@ import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.runtime.uses.OldValues;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.uses.OldValues;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;

@@ -24,8 +24,8 @@ import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.uses.Usages;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 
 /**
