@@ -37,9 +37,9 @@ public final class Logged extends Handler implements AutoCloseable {
         return new Logged(name, level);
     }
 
-    /** Down to the debug level. */
-    public static Logged inDetailBy(Class<?> type) {
-        return new Logged(type.getName(), Level.FINE);
+    /** Down to the debug level. The category begins with that of this software. */
+    public static Logged inDetailBy(String category) {
+        return new Logged(RaftConfigLog.CATEGORY + "." + category, Level.FINE);
     }
 
     /** The warnings of this software. */

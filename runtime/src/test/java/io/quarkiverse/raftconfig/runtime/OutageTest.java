@@ -117,9 +117,7 @@ class OutageTest {
         EmbeddedNode follower;
         try (Logged logged = Logged.forOperators()) {
             follower = follow(Map.of("startup.mode", "best-effort", "startup.timeout", "200ms", "health.readiness", "once"));
-            // A slow start also logs that it waits.
-            assertThat(logged.messages()).filteredOn(it -> !it.startsWith("RAFTCFG01202")).singleElement().asString()
-                    .contains("deployed values", members.address(FEED));
+            assertThat(logged.messages()).singleElement().asString().contains("deployed values", members.address(FEED));
         }
 
         // then it has started, and is ready after a short wait

@@ -58,7 +58,7 @@ class HandshakeTest {
         // given nodes of two clusters that have each other's address
         TransportNode a = node("a", 1, ONE);
         TransportNode b = node("b", 1, OTHER);
-        try (Logged ofA = Logged.inDetailBy(PeerPort.class); Logged ofB = Logged.inDetailBy(Peer.class)) {
+        try (Logged ofA = Logged.inDetailBy("wire.PeerPort"); Logged ofB = Logged.inDetailBy("wire.Peer")) {
             b.connectTo(a);
 
             // then they don't connect, and both log why
