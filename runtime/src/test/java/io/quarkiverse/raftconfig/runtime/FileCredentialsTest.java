@@ -74,7 +74,9 @@ class FileCredentialsTest {
 
     private static void make(String name, String names, String start, String days) throws IOException, InterruptedException {
         Process keytool = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
+                // Each test reads these stores many times, and the usual 10,000 iterations would take most of its time.
+                "-J-Dkeystore.pkcs12.keyPbeIterationCount=1", "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+                "-J-Dkeystore.pkcs12.macIterationCount=1", "-J-XX:TieredStopAtLevel=1", "-genkeypair",
                 "-keystore", made.resolve(name + ".p12").toString(), "-storepass", PASSWORD, "-alias", name, "-dname",
                 "CN=" + name,
                 "-keyalg", "EC", "-groupname", "secp256r1", "-ext", names, "-startdate", start, "-validity", days)
