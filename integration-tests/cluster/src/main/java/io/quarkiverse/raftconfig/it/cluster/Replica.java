@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.pollinterval.PollInterval;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,8 @@ public final class Replica implements AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
     /** Whether one that starts {@linkplain #giveWay gives way} until {@link #awaitReady} has seen it ready; needs root. */
     private static final boolean STARTS_GIVE_WAY = Boolean.getBoolean("cluster.starts-give-way");
+    /** Polls take processor time from a slow start. So their interval is 10 ms and a hundredth of the time so far. */
+    private static final PollInterval SLOWING = (polls, previous) -> Duration.ofNanos((long) (1e7 * Math.pow(1.01, polls)));
     private static final Predicate<String> ALSO_OF_EXECUTABLES = Pattern
             .compile("-D|-Xm|-XX:\\+(ExitOnOutOfMemoryError|PrintGC)")
             .asPredicate();
@@ -282,7 +285,7 @@ public final class Replica implements AutoCloseable {
     private void await(String what, Duration timeout, Condition condition) {
         try {
             Awaitility.await()
-                    .pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10))
+                    .pollDelay(Duration.ZERO).pollInterval(SLOWING)
                     .atMost(timeout)
                     .until(() -> {
                         if (!isAlive()) {
