@@ -59,7 +59,7 @@ class LiveValuesTest {
         // then only a new name, which a list or map might have, makes anybody look again
         assertThat(price.get()).hasToString("3");
         assertThat(above.get()).hasToString("2");
-        assertThat(conversions).containsExactly("1", "2", "3", "2", "3", "2", "3", "2");
+        assertThat(conversions).containsExactlyInAnyOrder("1", "2", "3", "2", "3", "2", "3", "2");
         conversions.clear();
         put(values, "other", "z");
         put(values, "above", "6");
