@@ -17,7 +17,7 @@ public record TimeLimits(int factor) {
     public static final TimeLimits PRODUCTION = new TimeLimits(1);
 
     /** The system property with the factor. Only for tests. */
-    private static final String FACTOR_PROPERTY = "raft-config.test.time-factor";
+    public static final String FACTOR_PROPERTY = "raft-config.test.time-factor";
 
     private static final int FACTOR_MAX = 100;
 
