@@ -34,10 +34,10 @@ public final class Cluster implements AutoCloseable {
 
     /**
      * Several of these fit on a build machine beside a test. Without the size of the metaspace, the first requests for members
-     * load so many classes that the whole heap is collected. Classes that were just built need not be verified.
+     * load so many classes that the whole heap is collected.
      */
     public static final List<String> SMALL_JVM = List.of("-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-            "-XX:MetaspaceSize=128m", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
+            "-XX:MetaspaceSize=128m");
 
     private final List<Replica> replicas;
 

@@ -38,8 +38,9 @@ public final class Demo {
     private static final int CUSTOMERS = 40;
     private static final String SETTING = "quarkus.raft-config.";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    /** Five JVMs start at once. They need not grow their heaps. */
-    private static final List<String> JVM = Stream.concat(Cluster.SMALL_JVM.stream(), Stream.of("-Xms96m")).toList();
+    /** Five JVMs start at once. They need not verify classes that were just built. */
+    private static final List<String> JVM = Stream.concat(Cluster.SMALL_JVM.stream(),
+            Stream.of("-Xms96m", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote")).toList();
 
     private final PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     private final boolean colours = Boolean.getBoolean("demo.colours");
