@@ -89,7 +89,7 @@ class TlsFloodTest {
     }
 
     /** Each sends the first message of a handshake, and nothing more. */
-    private static final class Flood extends Thread {
+    static final class Flood extends Thread {
         private static final int OPEN_MAX = 1000;
 
         private final InetSocketAddress target;

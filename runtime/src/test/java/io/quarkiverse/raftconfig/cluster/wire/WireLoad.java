@@ -1,5 +1,10 @@
 package io.quarkiverse.raftconfig.cluster.wire;
 
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import java.util.Objects;
+import java.util.Collections;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,17 +18,48 @@ import io.quarkiverse.raftconfig.raft.Position;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /**
- * How many messages go to and fro between two nodes on loopback, with so many in flight. A main, not a test: figures of a
- * busy machine prove nothing.
+ * How many messages go to and fro between two nodes on loopback, with so many in flight, and how much a flood of TLS
+ * handshakes delays them. A main, not a test: figures of a busy machine prove nothing.
  */
 final class WireLoad {
     private WireLoad() {
     }
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws Exception {
         for (int inFlight : new int[] { 1, 16, 128 }) {
             run(inFlight, 200_000);
             run(inFlight, 500_000);
+        }
+        duringFlood();
+    }
+
+    private static void duringFlood() throws Exception {
+        try (TransportNode a = new TransportNode("a", 1, null, TransportNode.settings(), TransportNode.tls("a")).open();
+                TransportNode b = new TransportNode("b", 1, null, TransportNode.settings(), TransportNode.tls("b")).open()) {
+            b.connectTo(a);
+            PeerTransportTest.awaitConnected(a, b);
+            b.answers = (from, request) -> CompletableFuture.completedFuture(new PeerResponse.Done());
+            Thread flood = new TlsFloodTest.Flood(a.port());
+            flood.start();
+            List<Long> answerNanos = new ArrayList<>();
+            long reconnectNanos = 0;
+            while (flood.isAlive()) {
+                for (int i = 0; i < 50; i++) {
+                    long start = System.nanoTime();
+                    a.request(b, new PeerRequest.ReadIndex(5000), 5000).get();
+                    answerNanos.add(System.nanoTime() - start);
+                }
+                long start = System.nanoTime();
+                b.call(() -> {
+                    Objects.requireNonNull(b.transport.peers.connection(a.replica.node())).close("to measure its return");
+                    return null;
+                });
+                PeerTransportTest.awaitConnected(a, b);
+                reconnectNanos = Math.max(reconnectNanos, System.nanoTime() - start);
+            }
+            Collections.sort(answerNanos);
+            System.out.printf("during a flood: p90 %.1f ms, slowest reconnect %.0f ms%n",
+                    answerNanos.get(answerNanos.size() * 9 / 10) / 1e6, reconnectNanos / 1e6);
         }
     }
 
