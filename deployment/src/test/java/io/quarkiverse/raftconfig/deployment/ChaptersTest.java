@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.deployment;
 
+import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -27,6 +28,6 @@ class ChaptersTest {
 
         assertThat(files.stream().map(it -> it.getFileName().toString().replace(".java", ""))
                 .filter(it -> it.endsWith("Chapter"))).isNotEmpty()
-                .allMatch(chapter -> tests.indexOf(" extends " + chapter + " {") >= 0);
+                .allMatch(chapter -> Pattern.compile("@Nested\\s+class \\w+ extends " + chapter + " ").matcher(tests).find());
     }
 }

@@ -117,6 +117,11 @@ public record TimeLimits(int factor) {
         return 3 * factor;
     }
 
+    /** For a start to get the current values: as long as the process has taken so far. */
+    public long currentValuesMillis(long uptimeMillis) {
+        return uptimeMillis * factor;
+    }
+
     /** For a new connection to identify itself. */
     public int handshakeMillis() {
         return 3_000 * factor;

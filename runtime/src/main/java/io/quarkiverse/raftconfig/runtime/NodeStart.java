@@ -345,7 +345,7 @@ final class NodeStart {
      */
     private void awaitCurrentValues(EmbeddedNode node, String why) {
         // With little CPU, the first connections may take longer than five seconds, at each start.
-        long slowMillis = Math.min(ManagementFactory.getRuntimeMXBean().getUptime(),
+        long slowMillis = Math.min(node.node().limits().currentValuesMillis(ManagementFactory.getRuntimeMXBean().getUptime()),
                 settings.mapping().startup().timeout().toMillis());
         long millis = Math.max(CURRENT_MILLIS, slowMillis);
         CompletionStage<Void> current = node.node().readLinearizable(millis).handle((state, failure) -> null);

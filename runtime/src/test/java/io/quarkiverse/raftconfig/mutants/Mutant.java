@@ -114,7 +114,7 @@ record Mutant(String file, String number, String bug, List<Judge> judges, List<S
                 seeds.add(String.valueOf(simulation.seed()));
                 invariants.add(simulation.says());
             } else if (judge instanceof Judge.Test test) {
-                tests.add("`" + test.method().substring(test.method().indexOf('.') + 1) + "`");
+                tests.add("`" + test.method().substring(test.method().lastIndexOf('.') + 1) + "`");
             }
         }
         return String.join(" | ", "| " + number, bug, seeds.toString(), invariants.toString(), tests + " |");

@@ -31,9 +31,9 @@ class SameOrdinalTest {
             .setBeforeAllCustomizer(
                     () -> StoredState.write(DIRECTORY, "a", List.of(), Map.of("shop.both", "2", "shop.store", "2")))
             .overrideRuntimeConfigKey("quarkus.raft-config.data-dir", DIRECTORY.toString())
-            // A busy machine causes other warnings.
+            // RAFTCFG01105 reports a slow disk.
             .setLogRecordPredicate(it -> it.getLoggerName().equals("io.quarkiverse.raftconfig")
-                    && it.getLevel().intValue() >= 900 && it.getMessage().startsWith("RAFTCFG05303"))
+                    && it.getLevel().intValue() >= 900 && !it.getMessage().startsWith("RAFTCFG01105"))
             .assertLogRecords(records -> assertThat(records).singleElement()
                     .extracting(it -> new PatternFormatter("%s").format(it)).asString()
                     .contains("RAFTCFG05303", "META-INF/microprofile-config.properties", "shop.both",

@@ -30,7 +30,7 @@ class NamesOfPeersTest {
 
     @ParameterizedTest
     @ValueSource(shorts = { NameServer.A, NameServer.AAAA })
-    void aLostAnswerDelaysAConnectionByLessThanASecond(short lost) throws Exception {
+    void aLostAnswerIsAskedForAgainAfterAShortTimeout(short lost) throws Exception {
         // given a DNS server whose first answer is lost, and which is also the next servers to ask. A stall of the
         // machine may use up another attempt
         try (NameServer server = new NameServer(lost); ServerSocket peer = peer()) {

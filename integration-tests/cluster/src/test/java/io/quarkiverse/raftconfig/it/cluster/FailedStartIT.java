@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.empty;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -146,16 +145,9 @@ class FailedStartIT {
                 .put(Api.property(EXPRESS)).then().statusCode(200).body("notYetOn", empty());
     }
 
-    /** A start waits only some seconds for the current values. A stall can use them up. */
     private static void start(List<Replica> replicas) {
-        Stalls.repeatAfterStall(() -> {
-            replicas.stream().filter(it -> !it.isAlive()).forEach(Replica::start);
-            for (Replica replica : replicas) {
-                Awaitility.await().atMost(Cluster.START_TIMEOUT).ignoreException(UncheckedIOException.class)
-                        .until(() -> !replica.isAlive() || replica.get("/q/health/ready").isSuccess());
-            }
-            assertThat(replicas).as("those that have started").allMatch(Replica::isAlive);
-        });
+        replicas.forEach(Replica::start);
+        replicas.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
     }
 
     /** Restarts all, and waits until their processes have ended. */
