@@ -1,15 +1,15 @@
 package io.quarkiverse.raftconfig.cluster.wire;
 
-import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
-import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
-import java.util.Objects;
-import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.Message;
