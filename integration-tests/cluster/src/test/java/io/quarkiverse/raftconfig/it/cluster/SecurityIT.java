@@ -19,7 +19,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(CertifiedReplicas.class)
 @EnabledIf("canMakeCertificates")
 class SecurityIT {
-    private static final Duration SOON = Duration.ofSeconds(60);
+    /** Some of the waits include the start of a process. */
+    private static final Duration SOON = Cluster.START_TIMEOUT;
     private static final String IDENTITY = "quarkus.raft-config.peer.identity";
 
     static boolean canMakeCertificates() {
