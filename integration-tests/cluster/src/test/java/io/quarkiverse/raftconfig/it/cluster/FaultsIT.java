@@ -45,7 +45,7 @@ class FaultsIT {
             // when it is cut off
             network.isolate(leader, majority);
 
-            // then it steps down by itself: no message can tell it of a newer term
+            // then it steps down by itself: no message with a newer term can reach it
             await().atMost(SOON).until(() -> Api.leader(leader) == null);
             assertThat(role(leader)).isNotEqualTo("LEADER");
 
