@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig;
 
 /**
  * No leader could be reached within the timeout. A write was certainly <em>not</em> committed; a read could not be confirmed.
+ * With {@code checks.unchecked=reject}, it is also thrown if an application has not checked a write.
  */
 public final class NoLeader extends RaftConfigException {
     private static final long serialVersionUID = 1L;

@@ -12,7 +12,8 @@ import jakarta.inject.Qualifier;
 
 /**
  * Restricts an observer of {@link ConfigChanged} to revisions that changed a property whose name begins with one of these
- * prefixes. The event still has all changes of the revision.
+ * prefixes. A prefix without a profile means what the application reads, as in its {@link ApplicationView}. One with a profile
+ * means the stored names. The event still has all changes of the revision, with their stored names.
  */
 @Qualifier
 @Documented

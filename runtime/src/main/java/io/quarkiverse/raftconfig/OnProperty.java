@@ -11,8 +11,9 @@ import jakarta.enterprise.util.Nonbinding;
 import jakarta.inject.Qualifier;
 
 /**
- * Restricts an observer of {@link ConfigChanged} to revisions that changed one of these properties. The event still has all
- * changes of the revision.
+ * Restricts an observer of {@link ConfigChanged} to revisions that changed one of these properties. A name without a profile
+ * means what the application reads, as in its {@link ApplicationView}. One with a profile means the stored property. The event
+ * still has all changes of the revision, with their stored names.
  */
 @Qualifier
 @Documented

@@ -121,7 +121,7 @@ class ArchitectureTest {
         arrows.put(".runtime.source",
                 List.of(ROOT, ours("properties.name"), ours("properties.state"), ours("cluster.ports"), ours("writes.client"),
                         ours("generation"), SMALLRYE_CONFIG,
-                        MICROPROFILE_CONFIG, "jakarta.annotation.."));
+                        MICROPROFILE_CONFIG, "jakarta.annotation..", "org.pcollections.."));
         arrows.put(".runtime.schema",
                 List.of(ROOT, ours("properties.name"), ours("runtime.source"), ours("properties.state"),
                         ours("cluster.ask.model"),

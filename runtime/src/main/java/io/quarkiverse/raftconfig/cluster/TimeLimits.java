@@ -57,6 +57,11 @@ public record TimeLimits(int factor) {
         return 1_000 * factor;
     }
 
+    /** What a write keeps of its timeout for the commit, however long it may wait for a check. */
+    public int commitMillis() {
+        return 1_500 * factor;
+    }
+
     /** For another member to accept the list of builds. */
     public int announceMillis() {
         return 5_000 * factor;

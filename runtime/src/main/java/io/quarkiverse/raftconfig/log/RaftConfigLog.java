@@ -258,8 +258,41 @@ public interface RaftConfigLog extends BasicLogger {
     void started(String nodeId, String directory, long revision, int voters);
 
     @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 1207, value = "Node %s has started and follows a cluster. Revision: %d.")
-    void follows(String nodeId, long revision);
+    @Message(id = 1207, value = "Node %s has started and follows a cluster. Revision: %d. %s.")
+    void follows(String nodeId, long revision, String application);
+
+    @LogMessage(level = Logger.Level.INFO)
+    @Message(id = 1243, value = "Node %s starts with its last known values, of revision %d. No member has confirmed them yet.")
+    void startsUnconfirmed(String nodeId, long revision);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 1244, value = "Node %s has lost the store%s. The application keeps the values of revision %d, and gets no "
+            + "changes. Check that a majority of the members runs, and that this node can reach them.")
+    void storeLost(String nodeId, String reason, long revision);
+
+    @LogMessage(level = Logger.Level.INFO)
+    @Message(id = 1245, value = "Node %s follows the store again. Revision: %d.")
+    void storeIsBack(String nodeId, long revision);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 1246, value = "Node %s can't follow the node at the address in quarkus.raft-config.follow: %s. The application "
+            + "gets no changes until this is corrected.")
+    void followerRejected(String nodeId, String reason);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 1247, value = "Node %s now follows cluster %s instead of %s, and has lost %d of its %d properties. The application "
+            + "uses its deployed values in their place. Unless you have restored or recovered the store, check whether its "
+            + "members have lost their data.")
+    void followsOtherCluster(String nodeId, String cluster, String former, long lost, int before);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 1248, value = "Node %s may run without its values: %s.")
+    void mayMissValues(String nodeId, String cause);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5337, value = "Node %s: the application keeps its last value of %s, or its deployed one if it has just "
+            + "started. The stored value %s.")
+    void keepsLastSecret(String nodeId, String name, String reason);
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1241, value = "The application on node %s starts with its deployed values, and without the replicated ones "
@@ -306,8 +339,8 @@ public interface RaftConfigLog extends BasicLogger {
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1206, value = "Node %s: there are replicated properties below a @ConfigMapping of this application "
-            + "that it does not map (%d, for instance %s). Another build of the application probably maps them. They are "
-            + "hidden from this build, because it could not start with them. If no build needs them, delete them.")
+            + "that it does not map (%d, for instance %s). Another build or another application probably uses them. They are "
+            + "hidden from this build, because it could not start with them. A dry run of a write shows who uses a name.")
     void notMapped(String nodeId, int count, String example);
 
     @LogMessage(level = Logger.Level.INFO)

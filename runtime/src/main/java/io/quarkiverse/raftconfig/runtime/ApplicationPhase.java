@@ -4,14 +4,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import jakarta.validation.Validator;
 
+import io.quarkiverse.raftconfig.ApplicationView;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
@@ -26,6 +29,7 @@ import io.quarkiverse.raftconfig.runtime.answer.InquiryChecks;
 import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
 import io.quarkiverse.raftconfig.runtime.answer.LocalChecks;
 import io.quarkiverse.raftconfig.runtime.answer.TrialHealthMonitor;
+import io.quarkiverse.raftconfig.runtime.live.LastingCreations;
 import io.quarkiverse.raftconfig.runtime.live.LiveConfig;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
@@ -39,6 +43,7 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.ProfileView;
 import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.runtime.uses.HeldValues;
@@ -46,6 +51,7 @@ import io.quarkiverse.raftconfig.runtime.uses.OldValues;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.runtime.uses.Readers;
 import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InstanceHandle;
@@ -116,6 +122,10 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
         return new Build(configPhase.name(), sourcePhase().schema().fingerprint(), configPhase.profiles());
     }
 
+    ApplicationView view() {
+        return new ProfileView(sourcePhase().source(), configPhase.profiles(), sourcePhase().values().state());
+    }
+
     Usages usages() {
         return new Usages(sourcePhase().schema(), uses, oldValues, shadows, sourcePhase().embedded().nameRules());
     }
@@ -130,7 +140,8 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
         StartupValues values = sourcePhase().values();
         return Instances
                 .one(id, sourcePhase().node().state().revision(), oldValues.find(name -> true).keySet(), failed.keySet())
-                .with(failed, values.areAll() ? Map.of() : Map.of(id, values.setting()));
+                .with(failed, values.areAll() ? Map.of() : Map.of(id, values.setting()))
+                .withWarnings(configPhase.settingWarnings().find());
     }
 
     private InquiryChecks checksOf(Inquiry inquiry) {
@@ -155,10 +166,18 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
                         : null);
         LocalApplication application = new LocalApplication(build(), node, embedded.encryption(), parts(), this::checksOf,
                 this::condition, trials, workers, embedded::later);
+        sourcePhase.source().hideTrialsFrom(new LastingCreations()::isOnThisThread);
         embedded.onNotifier(() -> {
+            reportCaveats();
             node.runs(application);
             Loop.unlessStopped(() -> TypedSecrets.watch(embedded, sourcePhase.schema()));
         });
+    }
+
+    private void reportCaveats() {
+        EmbeddedNode embedded = sourcePhase().embedded();
+        Caveats caveats = new Caveats(readers.heldOnlyHere(), new TreeSet<>(embedded.encryption().keyIds()));
+        Loop.unlessStopped(() -> embedded.node().reportCaveats(caveats));
     }
 
     /** Called after the last observer of the start. From now on, counts reads, and notes when beans are created. */
@@ -167,6 +186,8 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
         Node node = sourcePhase.node();
         sourcePhase.attempt().succeeded();
         uses.startHasEnded(task -> Loop.unlessStopped(() -> workers.execute(task)));
+        CoalescingTask announcement = new CoalescingTask(this::reportCaveats, workers);
+        readers.onLateCopy(() -> Loop.unlessStopped(announcement::request));
         if (sourcePhase.values().areAll()) {
             OldValuesWatch watch = new OldValuesWatch(this, workers);
             sourcePhase.afterEachChange(watch::changed);

@@ -4,12 +4,15 @@ import java.lang.annotation.Annotation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.ApplicationView;
 import io.quarkiverse.raftconfig.ConfigChanged;
 import io.quarkiverse.raftconfig.OnPrefix;
 import io.quarkiverse.raftconfig.OnProperty;
@@ -26,6 +29,7 @@ import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
  */
 final class ChangeNotifier {
     private final ObserverGroup<ConfigChanged> observers;
+    private final ApplicationView view;
     private final BooleanSupplier ended;
     private final CoalescingTask task;
     /** The observers know this state. */
@@ -33,8 +37,10 @@ final class ChangeNotifier {
     private volatile SeenState newest;
 
     /** @param ended whether the application is stopping, so that no observer is called any more */
-    ChangeNotifier(ObserverGroup<ConfigChanged> observers, SeenState notified, Executor workers, BooleanSupplier ended) {
+    ChangeNotifier(ObserverGroup<ConfigChanged> observers, ApplicationView view, SeenState notified, Executor workers,
+            BooleanSupplier ended) {
         this.observers = observers;
+        this.view = view;
         this.notified = notified;
         this.newest = notified;
         this.ended = ended;
@@ -55,9 +61,11 @@ final class ChangeNotifier {
 
     private void notifyObservers() {
         SeenState now = newest;
-        if (now.version().replaced() == notified.version().replaced() && now.committed().reaches(notified.revision())) {
+        // The history does not show the end of a value that this node could not decrypt.
+        if (now.version().replaced() == notified.version().replaced() && now.committed().reaches(notified.revision())
+                && now.committed().unreadable().containsAll(notified.committed().unreadable())) {
             for (Revision revision : now.committed().revisionsAfter(notified.revision())) {
-                fire(new ConfigChanged(revision, false));
+                fire(new ConfigChanged(withoutUnreadable(revision, now), false));
             }
         } else {
             List<PropertyChange> changes = difference(notified, now);
@@ -68,22 +76,38 @@ final class ChangeNotifier {
         notified = now;
     }
 
+    /** The history shows a value that this node can't decrypt as a removal, but the application keeps its last value. */
+    private static Revision withoutUnreadable(Revision revision, SeenState now) {
+        Set<String> unreadable = now.committed().unreadable();
+        return unreadable.isEmpty() ? revision
+                : new Revision(revision.revision(), revision.by(), revision.at(), revision.comment(),
+                        revision.changes().stream()
+                                .filter(it -> it.after() != null || !unreadable.contains(it.name())).toList());
+    }
+
     private void fire(ConfigChanged event) {
         // Plans, proposals, and values that this node can't decrypt are left out, so a revision may have no changes left.
         if (!ended.getAsBoolean() && !event.revision().changes().isEmpty()) {
-            observers.notify(event, qualifier -> concerns(event.revision().changes(), qualifier));
+            observers.notify(event, qualifier -> concerns(event, qualifier));
         }
     }
 
-    private static boolean concerns(List<PropertyChange> changes, Annotation qualifier) {
-        Stream<String> names = changes.stream().map(PropertyChange::name);
+    private boolean concerns(ConfigChanged event, Annotation qualifier) {
         if (qualifier instanceof OnProperty property) {
-            return names.anyMatch(List.of(property.value())::contains);
+            return concerns(event, property.value(), String::equals);
         } else if (qualifier instanceof OnPrefix prefix) {
-            return names.anyMatch(name -> Stream.of(prefix.value()).anyMatch(name::startsWith));
+            return concerns(event, prefix.value(), String::startsWith);
         }
         // @Any
         return true;
+    }
+
+    /**
+     * A text without a profile means a name that the application reads. Any other, and the empty prefix, means a stored name.
+     */
+    private boolean concerns(ConfigChanged event, String[] texts, BiPredicate<String, String> matches) {
+        return Stream.of(texts).anyMatch(text -> (text.isEmpty() || text.startsWith("%") ? event : view.of(event)).revision()
+                .changes().stream().anyMatch(change -> matches.test(change.name(), text)));
     }
 
     private static List<PropertyChange> difference(SeenState before, SeenState after) {

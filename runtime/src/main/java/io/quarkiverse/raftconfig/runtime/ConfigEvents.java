@@ -52,7 +52,7 @@ public class ConfigEvents {
         // With startup.values, the application sees no changes, so it gets no events either.
         List<ChangeNotifier> changes = !sourcePhase.values().areAll() ? List.of()
                 : ObserverGroup.of(ConfigChanged.class, failures, new AnyProperty(), new AnyPrefix()).stream()
-                        .map(it -> new ChangeNotifier(it, first, workers, () -> ended)).toList();
+                        .map(it -> new ChangeNotifier(it, application.view(), first, workers, () -> ended)).toList();
         List<CoalescingTask> leaders = ObserverGroup.of(LeadershipChanged.class, failures).stream()
                 .map(it -> new CoalescingTask(notifierOfLeader(it), workers)).toList();
         if (changes.isEmpty() && leaders.isEmpty()) {

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkiverse.raftconfig.runtime.source.LogLevels;
+import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.ConfigValue;
@@ -28,7 +29,7 @@ import io.smallrye.config.SmallRyeConfig;
  * @param classes loads the application's classes
  */
 record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader classes, LiveValues liveValues,
-        LiveParts parts) implements StartPhase {
+        LiveParts parts, SettingWarnings settingWarnings) implements StartPhase {
 
     /**
      * @param validator checks the constraints of live mappings
@@ -39,17 +40,27 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
         rejectLateSettings(sourcePhase, config);
         Supplier<SeenState> state = sourcePhase.values().state();
         LiveValues liveValues = new LiveValues(sourcePhase.source(), state, config, sourcePhase.recipe(), classes, validator);
-        LiveParts parts = new LiveParts(state, sourcePhase.embedded()::onNotifier, liveValues,
-                new LogLevels(config, sourcePhase.source()));
+        RaftConfigSource source = sourcePhase.source();
+        List<String> profiles = source.profiles(config);
+        LiveParts parts = new LiveParts(state, profiles, sourcePhase.embedded()::onNotifier, liveValues,
+                new LogLevels(config, source),
+                new UnreadableSecrets(sourcePhase, profiles, name -> source.without(() -> config.getConfigValue(name))));
         sourcePhase.afterEachChange(after -> {
             var unused = parts.update(after);
         });
         var unused = parts.update(state.get());
-        return new ConfigPhase(sourcePhase, config, classes, liveValues, parts);
+        SettingWarnings missed = new SettingWarnings(sourcePhase.embedded(), name(sourcePhase, config), profiles);
+        // Logs them at the start.
+        missed.find();
+        return new ConfigPhase(sourcePhase, config, classes, liveValues, parts, missed);
     }
 
     /** The name of the application. */
     String name() {
+        return name(sourcePhase, config);
+    }
+
+    private static String name(SourcePhase sourcePhase, SmallRyeConfig config) {
         return sourcePhase.embedded().settings().mapping().application()
                 .or(() -> config.getOptionalValue("quarkus.application.name", String.class)).orElse("application");
     }

@@ -4,13 +4,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
@@ -25,13 +25,16 @@ record FailedStart(String valuesBefore, String changes) {
 
     /**
      * @param read what the application has read
+     * @param isRead false for the names that can't have had an effect on it
      * @param lastGood the revision with which it last started; null if unknown
      */
-    static FailedStart of(VisibleState read, NameRules rules, @Nullable Long lastGood) {
+    static FailedStart of(VisibleState read, Predicate<String> isRead, @Nullable Long lastGood) {
         if (lastGood == null || lastGood > read.revision() || !read.reaches(lastGood)) {
-            return new FailedStart(NONE, "The last changes were: " + shown(changed(read, rules, 0)) + ".");
+            Map<String, Revision> last = changed(read, isRead, 0);
+            return new FailedStart(NONE, last.isEmpty() ? "But the history has no change of a property that it reads."
+                    : "The last changes were: " + shown(last) + ".");
         }
-        Map<String, Revision> changed = changed(read, rules, lastGood);
+        Map<String, Revision> changed = changed(read, isRead, lastGood);
         Set<String> different = read.diff(lastGood, read.revision(), "").stream().map(PropertyChange::name)
                 .collect(Collectors.toSet());
         changed.keySet().retainAll(different);
@@ -41,11 +44,11 @@ record FailedStart(String valuesBefore, String changes) {
     }
 
     /** The last revision that changed each property after {@code since}; the newest first. */
-    private static Map<String, Revision> changed(VisibleState read, NameRules rules, long since) {
+    private static Map<String, Revision> changed(VisibleState read, Predicate<String> isRead, long since) {
         Map<String, Revision> changed = new LinkedHashMap<>();
         for (Revision revision : read.newestFirst().toList()) {
             if (revision.revision() > since && revision.revision() <= read.revision()) {
-                revision.changes().stream().map(PropertyChange::name).filter(it -> !rules.isProtected(it))
+                revision.changes().stream().map(PropertyChange::name).filter(isRead)
                         .forEach(it -> changed.putIfAbsent(it, revision));
             }
         }

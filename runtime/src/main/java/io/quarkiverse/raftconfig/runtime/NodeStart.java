@@ -45,9 +45,11 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
+import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Startup.Mode;
@@ -126,7 +128,6 @@ final class NodeStart {
 
     private EmbeddedNode startFollower() {
         NodeId name = settings.nodeId() != null ? settings.nodeId() : defaultName();
-        settings.given().unknown().forEach(it -> RaftConfigLog.LOG.unknownSetting(name.value(), it));
         EmbeddedNode node = FollowerStart.begin(settings, names, name, cleanups);
         cleanups.replaceAllBy(node::close);
         await(node);
@@ -134,8 +135,20 @@ final class NodeStart {
             RaftConfigLog.LOG.startsWithDeployedValues(name.value(), settings.follow().isEmpty() ? key("follow") + " is not set"
                     : "it still waits for " + node.status().waitingFor() + " at " + String.join(", ", settings.follow()));
         }
-        node.node().firstState().thenRun(() -> RaftConfigLog.LOG.follows(name.value(), node.status().revision()));
+        CompletableFuture<Void> connected = ((FollowerNode) node.node()).connected().toCompletableFuture();
+        if (node.status().hasState() && !connected.isDone()) {
+            RaftConfigLog.LOG.startsUnconfirmed(name.value(), node.status().revision());
+        }
+        var unused = connected.thenRun(() -> node.onNotifier(() -> logFollowing(node)));
         return node;
+    }
+
+    private void logFollowing(EmbeddedNode node) {
+        VisibleState state = node.node().state().visible();
+        RaftConfigLog.LOG.follows(node.id(), state.revision(), settings.mapping().application()
+                .map(name -> "Application: " + name + ". Own properties: "
+                        + state.table().below(Name.withProfile(name, "")).properties().size())
+                .orElse("The application has no name (" + key("application") + ")"));
     }
 
     private EmbeddedNode begin(DataDirectory directory) {
@@ -272,7 +285,7 @@ final class NodeStart {
     /** A sign that this application has other replicas; null if there is none. */
     private @Nullable String siblings() {
         String host = System.getenv("HOSTNAME");
-        if (settings.given().haveMembersOfOtherProfile()) {
+        if (settings.given().areForOtherProfile("members")) {
             return key("members") + " is set for another profile";
         } else if (settings.nodeId() != null) {
             return key("node-id") + " is set";
@@ -333,8 +346,9 @@ final class NodeStart {
         awaitOrStop(node, follower.firstState().toCompletableFuture().copy().completeOnTimeout(null, timeoutMillis,
                 TimeUnit.MILLISECONDS), "its first values", Long.MAX_VALUE);
         if (!node.status().hasState() && follower.isRejected()) {
-            throw wrong("follow", "The start failed, because the credentials of this node were rejected. "
-                    + waiting(node.status(), "its first values"));
+            throw wrong("follow",
+                    "The start failed, because the address is wrong, or the credentials of this node were rejected. "
+                            + waiting(node.status(), "its first values"));
         }
     }
 
@@ -379,7 +393,7 @@ final class NodeStart {
             if (leftMillis <= 0) {
                 throw wrong("startup.timeout", "The start failed after " + timeoutMillis + " ms ("
                         + key("startup.timeout") + "). " + waiting(node.status(), what)
-                        + " Start the nodes that are not connected, check the logs of the others, or set a longer timeout.");
+                        + advice(node));
             }
             try {
                 awaited.get(Math.min(waitMillis, leftMillis), TimeUnit.MILLISECONDS);
@@ -396,6 +410,20 @@ final class NodeStart {
                 throw new IllegalStateException("the start was interrupted while the node was waiting", e);
             }
         }
+    }
+
+    /** What to do if the start has timed out. */
+    private String advice(EmbeddedNode node) {
+        if (!(node.node() instanceof FollowerNode follower)) {
+            return " Start the nodes that are not connected, check the logs of the others, or set a longer timeout.";
+        } else if (follower.isRejected()) {
+            String credentials = settings.mapping().followToken().isPresent() ? key("follow-token") : "the credentials";
+            return " Check " + key("follow") + " and " + credentials + ".";
+        }
+        return " Check that the store runs, and that " + key("follow")
+                + " has its address. To start while the store is down, set "
+                + key("data-dir") + " for the last known values, or " + key("startup.mode")
+                + "=best-effort for the deployed ones.";
     }
 
     private static RuntimeException failure(@Nullable Throwable cause) {
@@ -417,12 +445,12 @@ final class NodeStart {
 
     private String waiting(NodeStatus status, String what) {
         Path path = settings.dataDir();
-        return "Node " + name(status) + " waits for " + Objects.requireNonNullElse(status.waitingFor(), what) + ". "
+        return ("Node " + name(status) + " waits for " + Objects.requireNonNullElse(status.waitingFor(), what) + ". "
                 + peers(status, true, "Connected: ")
                 + peers(status, false, "Not connected: ")
                 + (settings.follow().isEmpty() ? "" : key("follow") + ": " + String.join(", ", settings.follow()) + ". ")
                 // Shows if the node was started in the wrong directory, and so without its data.
-                + (path == null ? "" : "Data directory: " + path.toAbsolutePath() + ".");
+                + (path == null ? "" : "Data directory: " + path.toAbsolutePath() + ".")).strip();
     }
 
     private String peers(NodeStatus status, boolean connected, String title) {

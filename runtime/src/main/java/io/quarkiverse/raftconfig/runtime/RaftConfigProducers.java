@@ -13,6 +13,7 @@ import jakarta.validation.Validator;
 
 import org.jboss.logging.MDC;
 
+import io.quarkiverse.raftconfig.ApplicationView;
 import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
@@ -172,6 +173,12 @@ public class RaftConfigProducers {
         ConfigPhase configPhase = node == null ? null : node.configPhase();
         return (LiveValue<T>) (configPhase == null ? new LiveValueSpec.Lazy<>(() -> live.in(application().configPhase()))
                 : live.in(configPhase));
+    }
+
+    @Produces
+    @ApplicationScoped
+    ApplicationView view() {
+        return application().view();
     }
 
     @Produces

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
@@ -48,6 +49,11 @@ public class RaftConfigRecorder {
     /** Recorded at static init. See {@link ConfigContext#setApplicationPackages}. */
     public void setApplicationPackages(Set<String> packages) {
         ConfigContext.ofApplication().setApplicationPackages(packages);
+    }
+
+    /** Recorded at static init. See {@link ConfigContext#holdFromTheStart}. */
+    public void holdFromTheStart(Map<String, List<String>> prefixesByPlace) {
+        ConfigContext.ofApplication().holdFromTheStart(prefixesByPlace);
     }
 
     /** Only for an application with an HTTP server. See {@link RequestJudge#ignore}. */

@@ -71,6 +71,8 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         SourcePhase sourcePhase = SourcePhase.of(node, schema, recipe, reads, context.getProfiles(),
                 notMapped(context, schema).and(name -> !recipe.ignores(name)),
                 isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true));
+        // Before any extension connects with a wrong password.
+        new UnreadableSecrets(sourcePhase, settings.profiles(context.getProfiles()), context::getValue).requireNoneOnFollower();
         node.enter(sourcePhase);
         RaftConfigSource source = sourcePhase.source();
         security.guardsAgainst(source);

@@ -13,6 +13,7 @@ import jakarta.inject.Singleton;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
@@ -57,11 +58,13 @@ record SourcePhase(EmbeddedNode embedded, Schema schema, ConfigRecipe recipe, Se
                 own,
                 settings.ordinal(), expressions, embedded::onNotifier, embedded.node().limits());
         SeenState first = values.state().get();
-        List<String> unlisted = first.properties().keySet().stream().filter(unlistedNames).toList();
+        List<String> read = embedded.settings().profiles(profiles);
+        Predicate<String> isRead = name -> Name.of(name).isReadWith(read);
+        List<String> unlisted = first.properties().keySet().stream().filter(isRead.and(unlistedNames)).toList();
         if (!unlisted.isEmpty()) {
             RaftConfigLog.LOG.notMapped(embedded.id(), unlisted.size(), unlisted.get(0));
         }
-        return new SourcePhase(embedded, schema, recipe, reads, view, values, source, new StartAttempt(embedded, first),
+        return new SourcePhase(embedded, schema, recipe, reads, view, values, source, new StartAttempt(embedded, first, isRead),
                 classesOfExistingBeans());
     }
 

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.util.Objects;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,11 +11,14 @@ import io.quarkiverse.raftconfig.properties.state.SeenState;
 /** Records whether the application has started with the values that it read, and explains a start that has failed. */
 final class StartAttempt {
     private final EmbeddedNode node;
+    private final Predicate<String> isRead;
     /** Null once the start has succeeded: the state has a history, which would use memory. */
     private volatile @Nullable SeenState first;
 
-    StartAttempt(EmbeddedNode node, SeenState first) {
+    /** @param isRead false for the stored names of other applications and profiles */
+    StartAttempt(EmbeddedNode node, SeenState first, Predicate<String> isRead) {
         this.node = node;
+        this.isRead = isRead;
         this.first = first;
     }
 
@@ -33,7 +37,9 @@ final class StartAttempt {
     void explainFailure() {
         SeenState read = first;
         if (read != null && read.revision() > 0) {
-            FailedStart failed = FailedStart.of(read.committed(), node.nameRules(), node.lastStart().revision());
+            FailedStart failed = FailedStart.of(read.committed(),
+                    name -> isRead.test(name) && !node.nameRules().isProtected(name),
+                    node.lastStart().revision());
             RaftConfigLog.LOG.applicationFailed(node.id(), failed.valuesBefore(), failed.changes());
         }
     }

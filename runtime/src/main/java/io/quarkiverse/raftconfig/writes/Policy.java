@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.writes;
 
 import static io.quarkiverse.raftconfig.writes.Rule.APPROVAL;
+import static io.quarkiverse.raftconfig.writes.Rule.CHECKED;
 import static io.quarkiverse.raftconfig.writes.Rule.CONDITIONS;
 import static io.quarkiverse.raftconfig.writes.Rule.DRIFT;
 import static io.quarkiverse.raftconfig.writes.Rule.IF_MATCH;
@@ -11,6 +12,7 @@ import static io.quarkiverse.raftconfig.writes.Rule.NEXT_START;
 import static io.quarkiverse.raftconfig.writes.Rule.OTHER_APPLICATIONS;
 import static io.quarkiverse.raftconfig.writes.Rule.PLANNABLE;
 import static io.quarkiverse.raftconfig.writes.Rule.PROPOSABLE;
+import static io.quarkiverse.raftconfig.writes.Rule.READABLE_SECRETS;
 import static io.quarkiverse.raftconfig.writes.Rule.REMOVALS;
 import static io.quarkiverse.raftconfig.writes.Rule.REQUIRED_TRIAL;
 import static io.quarkiverse.raftconfig.writes.Rule.RESERVED_NAMES;
@@ -32,7 +34,7 @@ import java.util.Set;
 final class Policy {
 
     /** Whatever the kind: to a member, a rollback that was sent as a transaction looks like any other. */
-    private static final List<Rule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES);
+    private static final List<Rule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, CHECKED);
     /** The application's own code may write what people may not. */
     private static final Set<Rule> ONLY_OVER_HTTP = EnumSet.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS,
             DRIFT, REMOVALS, KNOWN_NAMES, USED_NAMES);
@@ -51,15 +53,16 @@ final class Policy {
     private static List<Rule> of(Write.Kind kind) {
         return switch (kind) {
             case CHANGE -> List.of(TIMES, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
-                    CONDITIONS, PLANNABLE, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, TRIABLE);
+                    CONDITIONS, PLANNABLE, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, READABLE_SECRETS, CHECKED, TRIABLE);
             case IMPORT -> List.of(REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, IF_MATCH, PROPOSABLE, SIZE, NEW_VALUES, CONDITIONS,
-                    DRIFT, REMOVALS, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES);
-            case APPROVAL -> List.of(TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, OTHER_APPLICATIONS);
+                    DRIFT, REMOVALS, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED);
+            case APPROVAL -> List.of(TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, OTHER_APPLICATIONS, READABLE_SECRETS, CHECKED);
             case BEGIN -> List.of(SIZE, NEW_VALUES, NEXT_START, OTHER_APPLICATIONS);
             // Going back needs no mapping that has the name.
             case UNDO -> List.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, NEXT_START,
-                    OTHER_APPLICATIONS, TRIABLE);
-            case ROLLBACK -> List.of(SIZE, TYPES, IF_MATCH, RIGHTS, APPROVAL, PROPOSABLE, OTHER_APPLICATIONS);
+                    OTHER_APPLICATIONS, READABLE_SECRETS, CHECKED, TRIABLE);
+            case ROLLBACK ->
+                List.of(SIZE, TYPES, IF_MATCH, RIGHTS, APPROVAL, PROPOSABLE, OTHER_APPLICATIONS, READABLE_SECRETS, CHECKED);
             case RESTORE -> List.of(SIZE, TYPES);
             case CANCEL -> List.of(APPROVAL, PROPOSABLE);
             // A temporary value must end, even if its earlier value is not allowed any more.

@@ -47,6 +47,10 @@ enum Rule {
     KNOWN_NAMES,
     /** An application uses each name that gets a new value, if its {@link Guards} demand that. */
     USED_NAMES,
+    /** The running applications that read a secret have the key with which it is encrypted. */
+    READABLE_SECRETS,
+    /** With {@code unchecked=reject}: the applications that may read the names have made all their checks. */
+    CHECKED,
     /** Running instances can try at least one value. An import needs none: a pipeline asks for a trial of every file. */
     TRIABLE;
 

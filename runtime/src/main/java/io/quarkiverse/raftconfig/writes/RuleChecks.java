@@ -26,12 +26,14 @@ final class RuleChecks {
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
     private final WriteValidator validator;
+    private final SecretReaders secretReaders;
     private final RequiredTrials trials;
     private final RequiredApprovals approvals;
     private final StartAfterWrite nextStart;
 
-    RuleChecks(WriteValidator validator) {
+    RuleChecks(WriteValidator validator, SecretReaders secretReaders) {
         this.validator = validator;
+        this.secretReaders = secretReaders;
         this.trials = new RequiredTrials(validator);
         this.approvals = new RequiredApprovals(validator.names());
         this.nextStart = new StartAfterWrite(validator.values());
@@ -62,6 +64,8 @@ final class RuleChecks {
             case OTHER_APPLICATIONS -> write;
             case KNOWN_NAMES -> passing(write, usage::checkKnown);
             case USED_NAMES -> passing(write, usage::checkUsed);
+            case READABLE_SECRETS -> passing(write, () -> secretReaders.check(write, basis, verdicts));
+            case CHECKED -> passing(write, usage::requireChecks);
             case TRIABLE -> passing(write, usage::checkTriable);
         };
     }
@@ -78,7 +82,7 @@ final class RuleChecks {
             case PLANNABLE -> !write.schedule().isNow();
             case NEXT_START -> nextStart.mayReject(write);
             case TIMES, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NAMES, TYPES, NEW_VALUES, RIGHTS,
-                    DRIFT, REMOVALS, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES, TRIABLE ->
+                    DRIFT, REMOVALS, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED, TRIABLE ->
                 false;
         });
     }

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
@@ -33,9 +35,12 @@ import io.quarkiverse.raftconfig.raft.FeatureLevel;
  * Encrypts stored secrets that are in clear text or encrypted with an old key. Then it deletes the history, the old log and old
  * snapshots, because they still have the old values. A secret that is written meanwhile keeps its new value.
  * <p>
- * No value changes for an application, so this is no {@link Write}, and has no rules.
+ * No value changes for an application, so this is not a {@link Write}, and has no rules.
+ *
+ * @param acceptsUnreadable whether to go on although a running application that reads a secret lacks the key
  */
-public record StoredSecrets(NodeCalls calls, Encryption encryption) {
+public record StoredSecrets(NodeCalls calls, WriteValidator validator, boolean acceptsUnreadable) {
+
     /** The most bytes of encrypted values in one transaction. */
     private static final long BYTES_MAX = 4 << 20;
 
@@ -48,6 +53,7 @@ public record StoredSecrets(NodeCalls calls, Encryption encryption) {
 
     /**
      * Fails with a {@link RejectedWrite} if {@code secrets.key} is not set, or can't be used yet.
+     * Fails with {@link Refused} if an application lacks it.
      *
      * @param by the caller; empty if unknown
      */
@@ -63,18 +69,35 @@ public record StoredSecrets(NodeCalls calls, Encryption encryption) {
                     throw RejectedWrite.conflict(obstacle);
                 }
                 return changes(state, key);
-            }, others).thenCompose(changes -> write(by, state, key, changes, deadline).thenCompose(
-                    done -> done < 0 ? CompletableFuture.completedFuture(new Done(count, state.revision()))
-                            : encrypt(by, count + done, deadline, others)));
+            }, others).thenCompose(changes -> requireReaders(key, state, deadline).thenApply(checked -> changes))
+                    .thenCompose(changes -> write(by, state, key, changes, deadline).thenCompose(
+                            done -> done < 0 ? CompletableFuture.completedFuture(new Done(count, state.revision()))
+                                    : encrypt(by, count + done, deadline, others)));
         });
     }
 
+    private CompletableFuture<Void> requireReaders(ValueKey key, PublishedState state, Deadline deadline) {
+
+        List<String> names = state.properties().values().stream().filter(it -> encryption().isUnprotected(it, key))
+                .map(it -> InternalNames.propertyOf(it.name())).distinct().toList();
+        if (acceptsUnreadable || names.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return calls.askingOthers(() -> Inquiry.ofUsage(state.revision(), names.stream()), false, true, deadline)
+                .thenAccept(verdicts -> Rejections
+                        .refuse(new SecretReaders(calls.node(), validator).withoutKey(key.id(), names, verdicts)));
+    }
+
+    private Encryption encryption() {
+        return validator.encryption();
+    }
+
     private ValueKey key(PublishedState state) {
-        if (!encryption.isOn()) {
+        if (!encryption().isOn()) {
             throw RejectedWrite.conflict(
                     "quarkus.raft-config.secrets.key is not set on this node. Set it on all nodes, and restart them one by one");
         }
-        Choice choice = encryption.choose(state);
+        Choice choice = encryption().choose(state);
         ValueKey key = choice.key();
         if (key == null || choice.obstacle() != null) {
             throw RejectedWrite.conflict(String.valueOf(choice.obstacle()));
@@ -88,7 +111,7 @@ public record StoredSecrets(NodeCalls calls, Encryption encryption) {
         Set<String> done = new HashSet<>();
         for (Property found : state.properties().values()) {
             String name = Plans.nameOf(found.name());
-            if (bytes < BYTES_MAX && encryption.isUnprotected(found, key) && done.add(name)) {
+            if (bytes < BYTES_MAX && encryption().isUnprotected(found, key) && done.add(name)) {
                 // A revision that changes only the property would cancel its plan.
                 Set<Property> together = new LinkedHashSet<>(List.of(found));
                 together.addAll(Plans.withItsPlan(state, name));
@@ -103,10 +126,10 @@ public record StoredSecrets(NodeCalls calls, Encryption encryption) {
     }
 
     private String clear(Property property) {
-        Property clear = encryption.clear(property);
+        Property clear = encryption().clear(property);
         if (clear == null) {
             throw RejectedWrite.conflict(
-                    InternalNames.propertyOf(property.name()) + " " + encryption.whyUnreadable(property.value()));
+                    InternalNames.propertyOf(property.name()) + " " + encryption().whyUnreadable(property.value()));
         }
         return clear.value();
     }
@@ -129,6 +152,6 @@ public record StoredSecrets(NodeCalls calls, Encryption encryption) {
     private boolean remembersOthers(PublishedState state, ValueKey key) {
         return state.history().newestFirst().stream().flatMap(it -> it.changes().stream())
                 .flatMap(it -> Stream.of(it.before(), it.after())).filter(Objects::nonNull)
-                .anyMatch(it -> encryption.isUnprotected(it, key));
+                .anyMatch(it -> encryption().isUnprotected(it, key));
     }
 }

@@ -3,11 +3,16 @@ package io.quarkiverse.raftconfig.writes;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
@@ -85,6 +90,33 @@ record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts v
     private Stream<Change> withoutSameValues() {
         return write.transaction().changes().stream().filter(it -> validator.names().isSecret(it.name())
                 || basis.visible().get(it.name()).filter(stored -> stored.value().equals(it.value())).isEmpty());
+    }
+
+    boolean rejectsUnchecked() {
+        return Policy.requires(Rule.CHECKED, write) && !write.is(Write.Option.ACCEPTS_UNCHECKED)
+                && (write.is(Write.Option.REJECTS_UNCHECKED) || validator.limits().rejectsUnchecked());
+    }
+
+    /** {@link Rule#CHECKED}. */
+    void requireChecks() {
+        if (!rejectsUnchecked()) {
+            return;
+        }
+        Predicate<Change> isSecret = it -> validator.names().isSecret(it.name());
+        // An application gets placeholders for secrets, so it may have to leave out some checks.
+        boolean hasSecrets = write.concerned().anyMatch(isSecret);
+        SortedSet<String> missing = write.concerned().filter(isSecret.negate()).map(Change::name)
+                .flatMap(name -> (hasSecrets ? verdicts.silentAbout(name) : verdicts.incompleteFor(name)).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (missing.isEmpty()) {
+            return;
+        }
+        String message = "Nothing was written, because these applications have not checked the values: "
+                + PropertyName.shortened(missing, application -> application)
+                + ". They are down, starting or too slow. Try again, or ";
+        throw write.origin() == Write.Origin.HTTP
+                ? RejectedWrite.unchecked(missing, message + "add unchecked=accept to store the values anyway")
+                : new NoLeader(message + "send the write to the HTTP API of a member, with unchecked=accept");
     }
 
     /** {@link Rule#TRIABLE}. */

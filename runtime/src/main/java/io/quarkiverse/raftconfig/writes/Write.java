@@ -65,6 +65,12 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         WITHOUT_APPROVAL,
         /** Stores own names of another application that none of its running builds knows. */
         ACCEPTS_UNKNOWN,
+        /** {@code unchecked=accept}: stores values that an application has not checked, whatever the settings say. */
+        ACCEPTS_UNCHECKED,
+        /** {@code unchecked=reject}. */
+        REJECTS_UNCHECKED,
+        /** An administrator stores a secret although an application that reads it lacks the key. */
+        ACCEPTS_UNREADABLE,
         /** The request has neither {@code If-Match} nor {@code If-None-Match}. */
         UNCONDITIONAL,
         /** The caller has just made a linearizable read, so the state of this node is recent enough. */
@@ -111,11 +117,13 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
 
     /** @param isSet false returns this write unchanged */
     public Write with(Option option, boolean isSet) {
-        if (!isSet) {
-            return this;
-        }
-        Set<Option> more = EnumSet.of(option);
+        return isSet ? with(Set.of(option)) : this;
+    }
+
+    public Write with(Set<Option> added) {
+        Set<Option> more = EnumSet.noneOf(Option.class);
         more.addAll(options);
+        more.addAll(added);
         return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, guards, more, timeout);
     }
 

@@ -8,10 +8,11 @@ import io.quarkiverse.raftconfig.properties.state.StoreLimits;
  * @param transactionBytes the most bytes of all names and values of one write
  * @param importBytes the most bytes of all names and values that one import or rollback changes
  * @param keysAgeMillis how long an idempotency key is remembered
+ * @param rejectsUnchecked whether {@code checks.unchecked} is {@code reject}
  */
 public record WriteLimits(int nameBytes, int valueBytes, StoreLimits store, int transactionOperations, int transactionBytes,
-        int importBytes, long keysAgeMillis) {
+        int importBytes, long keysAgeMillis, boolean rejectsUnchecked) {
 
     public static final WriteLimits DEFAULTS = new WriteLimits(255, 64 << 10, StoreLimits.DEFAULTS, 128, 1 << 20, 8 << 20,
-            600_000);
+            600_000, false);
 }

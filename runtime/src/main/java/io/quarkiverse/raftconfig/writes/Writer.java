@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.ReadOptions;
@@ -65,7 +66,7 @@ public final class Writer {
         this.node = calls.node();
         this.validator = validator;
         this.retries = new Retries(validator.limits().keysAgeMillis());
-        this.ruleChecks = new RuleChecks(validator);
+        this.ruleChecks = new RuleChecks(validator, new SecretReaders(node, validator));
         this.encoding = new Encoding(node, validator.encryption());
         this.secrets = new SecretWrites(calls, validator.encryption());
     }
@@ -119,17 +120,27 @@ public final class Writer {
             if (basis.stored().remembers(command)) {
                 // The state answers it with its first outcome.
                 return CompletableFuture.completedFuture(null);
-            } else if (!isCopy) {
+            }
+            return isCopy ? checkCopy(attempt, basis) : checkAfterRead(attempt, basis);
+        }).thenApply(asked -> attempt.verdicts);
+    }
+
+    /** Other applications are asked again only if the write must not be made without their checks. */
+    private CompletableFuture<Void> checkCopy(Attempt attempt, Basis basis) {
+        return CompletableFuture.completedFuture(basis).thenCompose(same -> {
+            if (validator.limits().rejectsUnchecked()) {
                 return checkAfterRead(attempt, basis);
             }
             applyToTarget(attempt, basis);
-            try {
-                apply(attempt, basis, Rule.Stage.AFTER_READ);
-            } catch (Refused e) {
-                throw new OutcomeUnknown("this member rejects the write, but another one may have made it: " + e.getMessage());
-            }
+            apply(attempt, basis, Rule.Stage.AFTER_READ);
             return CompletableFuture.<Void> completedFuture(null);
-        }).thenApply(asked -> attempt.verdicts);
+        }).exceptionallyCompose(failure -> {
+            Throwable cause = failure.getCause();
+            return CompletableFuture.failedFuture(cause instanceof Refused || cause instanceof NoLeader
+                    ? new OutcomeUnknown(
+                            "this member rejects the write, but another one may have made it: " + cause.getMessage())
+                    : failure);
+        });
     }
 
     /**
@@ -234,7 +245,6 @@ public final class Writer {
     /** Steps 6 to 8. */
     private CompletableFuture<Written> carryOut(Attempt attempt, Basis basis) {
         Write write = attempt.write;
-        TrialBeforeWrite trial = write.trial();
         if (write.target() instanceof Target.WholeBackup whole) {
             return new Restores(calls, validator).restore(whole.backup(), attempt, basis.stored());
         } else if (sendsNothing(write)) {
@@ -243,7 +253,17 @@ public final class Writer {
             return preview(attempt, basis).thenApply(outcome -> Results.of(write, outcome, basis, basis.visible()));
         } else if (write.is(Write.Option.PROPOSED)) {
             return preview(attempt, basis).thenCompose(outcome -> storeProposal(attempt, (Outcome.Applied) outcome, basis));
+        } else if (node.isFollower() && new UsageRules(validator, write, basis, attempt.verdicts).rejectsUnchecked()) {
+            // Only a dry run shows a follower in time who checks the write.
+            return checkOnMember(attempt, encoding.ofChanges(write, basis), basis)
+                    .thenCompose(checked -> tryAndSend(attempt, basis));
         }
+        return tryAndSend(attempt, basis);
+    }
+
+    private CompletableFuture<Written> tryAndSend(Attempt attempt, Basis basis) {
+        Write write = attempt.write;
+        TrialBeforeWrite trial = write.trial();
         List<Change> tried = trial == null ? List.of() : new UsageRules(validator, write, basis, attempt.verdicts).tried();
         if (trial == null || tried.isEmpty()) {
             return send(attempt, encoding.ofChanges(write, basis), basis, attempt.deadline);
@@ -266,8 +286,7 @@ public final class Writer {
     private CompletableFuture<Outcome> preview(Attempt attempt, Basis basis) {
         StampedCommand command = encoding.ofChanges(attempt.write, basis);
         CompletableFuture<Basis> accepted = !node.isFollower() ? CompletableFuture.completedFuture(basis)
-                : calls.readingForDryRun(secrets.withPlaceholders(command), attempt.deadline, attempt::judged)
-                        .thenApplyAsync(later -> basis, attempt.others);
+                : checkOnMember(attempt, command, basis);
         return accepted.thenApply(checked -> {
             String full = new StoreCapacity(validator.limits().store()).refusal(command, checked.stored());
             if (full != null) {
@@ -277,6 +296,15 @@ public final class Writer {
             Rejections.throwIfRejected(outcome, command);
             return outcome;
         });
+    }
+
+    /** On a follower: a member makes a dry run of {@code command}, and asks the applications. */
+    private CompletableFuture<Basis> checkOnMember(Attempt attempt, StampedCommand command, Basis basis) {
+        return calls.readingForDryRun(secrets.withPlaceholders(command), attempt.deadline, attempt::judged)
+                .thenApplyAsync(later -> {
+                    new UsageRules(validator, attempt.write, basis, attempt.verdicts).requireChecks();
+                    return basis;
+                }, attempt.others);
     }
 
     /** @param preview the outcome that the changes would have now */

@@ -67,7 +67,7 @@ class FailedStartTest {
     }
 
     private FailedStart explain(@Nullable Long lastGood) {
-        return FailedStart.of(state.published().visible(), NameRules.DEFAULTS, lastGood);
+        return FailedStart.of(state.published().visible(), name -> !NameRules.DEFAULTS.isProtected(name), lastGood);
     }
 
     private void write(String by, String name, String value) {

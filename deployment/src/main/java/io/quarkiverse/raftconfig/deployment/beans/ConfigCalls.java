@@ -48,6 +48,9 @@ public final class ConfigCalls {
     /** By the internal name of a class, what each of its methods calls. A class literal or a text counts as a call. */
     private final Map<String, Map<Method, List<Method>>> calls = new HashMap<>();
 
+    /** Whether a lambda or a method reference counts as called where it is created. */
+    private final boolean callsLambdas;
+
     private record Method(String owner, String name, String descriptor) {
         static Method of(MethodInfo method) {
             return new Method(method.declaringClass().name().toString('/'), method.name(), method.descriptor());
@@ -63,19 +66,41 @@ public final class ConfigCalls {
     }
 
     public ConfigCalls(IndexView index) {
+        this(index, true);
+    }
+
+    private ConfigCalls(IndexView index, boolean callsLambdas) {
         this.index = index;
+        this.callsLambdas = callsLambdas;
+    }
+
+    /** For the calls that happen before a method returns. A lambda may run at any time later. */
+    static ConfigCalls withoutLambdas(IndexView index) {
+        return new ConfigCalls(index, false);
+    }
+
+    /**
+     * By the name of each class, the names of its methods that {@code code} reaches.
+     *
+     * @param opaque the classes whose methods are not followed
+     */
+    Map<String, Set<String>> reachedMethods(Stream<MethodInfo> code, Set<String> opaque) {
+        return reachedFrom(code.map(Method::of),
+                method -> opaque.contains(method.owner.replace('/', '.')) ? Stream.empty() : calledBy(method)).stream()
+                .collect(Collectors.groupingBy(it -> it.owner.replace('/', '.'),
+                        Collectors.mapping(Method::name, Collectors.toSet())));
     }
 
     /** Whether the creation of {@code bean} lists the names of the configuration. */
     boolean listsNames(BeanInfo bean) {
-        return reaches(creation(bean, new HashSet<>()).map(Method::of), LISTINGS);
+        return reaches(createdWith(bean).flatMap(this::creation).map(Method::of), LISTINGS);
     }
 
     /** Whether a method has the class literal of {@code mapping}, and gets the instance of the start from the configuration. */
     public boolean looksUp(Class<?> mapping) {
         Method literal = Method.ofLiteral(Type.getType(mapping));
         return reaches(index.getKnownUsers(mapping).stream()
-                .flatMap(user -> calls.computeIfAbsent(user.name().toString('/'), ConfigCalls::read).entrySet().stream())
+                .flatMap(user -> calls.computeIfAbsent(user.name().toString('/'), this::read).entrySet().stream())
                 .filter(it -> it.getValue().contains(literal)).map(Map.Entry::getKey), Set.of("getConfigMapping"));
     }
 
@@ -119,22 +144,30 @@ public final class ConfigCalls {
         return seen;
     }
 
-    /** The methods that ArC calls to create the bean, and its {@code @Dependent} beans. */
-    private Stream<MethodInfo> creation(BeanInfo bean, Set<BeanInfo> seen) {
-        if (!seen.add(bean)) {
-            return Stream.empty();
-        }
+    /** The methods that ArC calls to create the bean. */
+    Stream<MethodInfo> creation(BeanInfo bean) {
         AnnotationTarget target = bean.getTarget().orElse(null);
-        Stream<MethodInfo> own = target instanceof ClassInfo type
+        return target instanceof ClassInfo type
                 ? JandexTypes.withSuperclasses(type, index).flatMap(it -> it.methods().stream())
                         .filter(it -> it.isConstructor() || it.hasDeclaredAnnotation(DotNames.POST_CONSTRUCT)
                                 || it.hasDeclaredAnnotation(DotNames.INJECT))
                 : target instanceof MethodInfo producer ? Stream.of(producer) : Stream.empty();
+    }
+
+    /** The bean, and the {@code @Dependent} beans that are created for it. */
+    static Stream<BeanInfo> createdWith(BeanInfo bean) {
+        return createdWith(bean, new HashSet<>());
+    }
+
+    private static Stream<BeanInfo> createdWith(BeanInfo bean, Set<BeanInfo> seen) {
+        if (!seen.add(bean)) {
+            return Stream.empty();
+        }
         Stream<BeanInfo> others = Stream.concat(Stream.ofNullable(bean.getDeclaringBean()),
                 bean.getAllInjectionPoints().stream().filter(it -> !it.isDelegate())
                         .flatMap(it -> Stream.ofNullable(it.getResolvedBean())));
-        return Stream.concat(own,
-                others.filter(it -> BuiltinScope.DEPENDENT.is(it.getScope())).flatMap(it -> creation(it, seen)));
+        return Stream.concat(Stream.of(bean),
+                others.filter(it -> BuiltinScope.DEPENDENT.is(it.getScope())).flatMap(it -> createdWith(it, seen)));
     }
 
     /** A class may have inherited the method, and any class may implement one that is abstract. */
@@ -143,7 +176,7 @@ public final class ConfigCalls {
         if (type == null || BeanClasses.isLibrary(type)) {
             return Stream.empty();
         }
-        List<Method> called = calls.computeIfAbsent(method.owner, ConfigCalls::read).get(method);
+        List<Method> called = calls.computeIfAbsent(method.owner, this::read).get(method);
         Stream<DotName> owners = called == null
                 ? Stream.concat(Stream.ofNullable(type.superName()), type.interfaceNames().stream())
                 : !called.isEmpty() || method.name.equals("<init>") ? Stream.empty()
@@ -153,7 +186,7 @@ public final class ConfigCalls {
                 owners.map(it -> new Method(it.toString('/'), method.name, method.descriptor)));
     }
 
-    private static Map<Method, List<Method>> read(String owner) {
+    private Map<Method, List<Method>> read(String owner) {
         byte[] bytes;
         try {
             bytes = IoUtil.readClassAsBytes(Thread.currentThread().getContextClassLoader(), owner.replace('/', '.'));
@@ -173,8 +206,8 @@ public final class ConfigCalls {
         return methods;
     }
 
-    /** Collects what one method calls. Its lambdas and method references count as called. */
-    private static final class Collector extends MethodVisitor {
+    /** Collects what one method calls. */
+    private final class Collector extends MethodVisitor {
         private final List<Method> called;
 
         Collector(List<Method> called) {
@@ -199,7 +232,7 @@ public final class ConfigCalls {
         @Override
         public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
             for (Object argument : arguments) {
-                if (argument instanceof Handle target) {
+                if (callsLambdas && argument instanceof Handle target) {
                     called.add(new Method(target.getOwner(), target.getName(), target.getDesc()));
                 }
             }

@@ -171,7 +171,7 @@ public final class ConfigScopeProcessor {
         }
     }
 
-    private static boolean canBeLive(ConfigClassBuildItem mapping) {
+    static boolean canBeLive(ConfigClassBuildItem mapping) {
         return mapping.isMapping() && !(mapping.getPrefix() + ".").startsWith("quarkus.");
     }
 }

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.deployment.beans;
 
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ import io.quarkus.arc.deployment.BeanContainerBuildItem;
 import io.quarkus.arc.deployment.BeanDiscoveryFinishedBuildItem;
 import io.quarkus.arc.deployment.ConfigBuildStep;
 import io.quarkus.arc.deployment.SyntheticBeanBuildItem;
+import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.DotNames;
 import io.quarkus.arc.processor.InjectionPointInfo;
 import io.quarkus.deployment.annotations.BuildProducer;
@@ -39,6 +41,7 @@ import io.quarkus.deployment.annotations.Consume;
 import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
+import io.quarkus.deployment.builditem.ConfigClassBuildItem;
 import io.smallrye.config.inject.ConfigProducer;
 
 /** Finds out which places keep values that the setting {@code live} has made live, and holds them with {@code live=safe}. */
@@ -77,6 +80,18 @@ public final class HeldNamesProcessor {
         }
     }
 
+    /** A bean that stays may be created at any time. So what it copies from a mapping is held from the start. */
+    @BuildStep
+    @Record(ExecutionTime.STATIC_INIT)
+    @Consume(BeanContainerBuildItem.class)
+    void knownCopies(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index,
+            ValidationPhaseBuildItem phase, StayingBeansBuildItem staying, List<ConfigClassBuildItem> classes) {
+        if (config.holdsNames()) {
+            recorder.holdFromTheStart(new MappingCopies(index.getIndex(), phase.getContext().beans().collect(), staying,
+                    classes.stream().filter(ConfigScopeProcessor::canBeLive).toList()).prefixesByPlace());
+        }
+    }
+
     private static boolean canBeIntercepted(ClassInfo type, IndexView application) {
         boolean canBeBean = type.nestingType() == ClassInfo.NestingType.TOP_LEVEL
                 || (type.nestingType() == ClassInfo.NestingType.INNER && Modifier.isStatic(type.flags()));
@@ -103,7 +118,7 @@ public final class HeldNamesProcessor {
         boolean isShared = Stream.of(BeanClasses.CACHE_RESULT, DotNames.APPLICATION_SCOPED, DotNames.SINGLETON)
                 .anyMatch(method::hasAnnotation);
         return AnnotationInstance.builder(MayCopy.class)
-                .add("place", declaration.declaringClass().name() + "#" + declaration.name() + "()")
+                .add("place", MappingCopies.place(declaration))
                 .add("dependent", !isShared).buildWithTarget(declaration);
     }
 

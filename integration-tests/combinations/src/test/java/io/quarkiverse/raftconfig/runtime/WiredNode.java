@@ -132,7 +132,7 @@ public final class WiredNode {
         ClassLoader application = getClass().getClassLoader();
         DeclaredValues values = new DeclaredValues(schema, config, ConfigRecipe.PLAIN, VALIDATOR, application);
         Dependents dependents = new Dependents(schema, config, source, reads, List::of);
-        LiveParts parts = new LiveParts(shown::now, loop::execute,
+        LiveParts parts = new LiveParts(shown::now, profiles, loop::execute,
                 new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY));
         Readers readers = new Readers(schema, reads, dependents, parts,
                 shown.now().hypothetical(), Set.of(), false);

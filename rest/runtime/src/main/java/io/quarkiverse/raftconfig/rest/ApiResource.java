@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest;
 
+import java.util.List;
+
 import jakarta.annotation.security.PermitAll;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.DELETE;
@@ -99,7 +101,8 @@ public class ApiResource {
         this.plans = new PlanOperations(writeResponses, client);
         this.proposals = new Proposals(responses, writeResponses, client, node);
         this.history = new HistoryReads(responses, client, node);
-        this.files = new PropertyFiles(responses, writeResponses, client, shadows, usages.uses());
+        this.files = new PropertyFiles(responses, writeResponses, client, shadows, usages.uses(),
+                () -> node.cluster() == null ? List.of(build) : node.cluster().applications().builds());
         this.watches = new WatchReads(responses, client, times);
         this.spring = new SpringReads(responses, client, shadows);
         this.status = new StatusReads(node, usages.schema(), usages.oldValues(), parts, client, version, disk, settings);

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.ask;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
@@ -29,6 +32,7 @@ import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
@@ -38,7 +42,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * The package comment shows the path of a question. {@code runtime.answer.LocalApplication} answers it.
  * <p>
  * An application may be faulty or compromised. So it may delay or reject only a limited number of writes. Writes of its own
- * names, {@code %application.x}, have no limit. Thread-safe.
+ * names, {@code %application.x}, have no limit, and wait longer for it. Thread-safe.
  */
 public final class Applications {
     /** For this time after a build has missed a timeout, it is only asked about writes of its own names. */
@@ -49,24 +53,52 @@ public final class Applications {
     private static final int SENT_BYTES_MAX = 32 << 20;
 
     /** Stands for the builds of a member until it announces them. An announcement always has the member's own build. */
-    private static final Set<Build> NOT_ANNOUNCED = Set.of(Build.UNKNOWN);
+    private static final Frame.Builds NOT_ANNOUNCED = new Frame.Builds(List.of(Build.UNKNOWN));
+    /** How often a write looks whether the application that it waits for has connected. */
+    private static final long POLL_MILLIS = 50;
 
     private final OtherMembers others;
     private final OtherMembers checkers;
     private final Supplier<Followers> followers;
     private final Loop loop;
+    private final long ownerMillis;
+    private final ExpectedApplications expected;
     private volatile @Nullable Application own;
+    private volatile @Nullable Caveats ownCaveats;
+    /** Of all builds on all nodes. */
+    private volatile SortedMap<Build, Caveats> caveats = Collections.emptySortedMap();
     /** What the connected members have announced. */
-    private final ConcurrentMap<NodeId, Set<Build>> ofMembers = new ConcurrentSkipListMap<>();
+    private final ConcurrentMap<NodeId, Frame.Builds> ofMembers = new ConcurrentSkipListMap<>();
     private final Map<Build, Long> silentUntilMillis = new ConcurrentHashMap<>();
     private final RejectionLimits rejections = new RejectionLimits();
 
-    /** @param checkers the same members, with a limit of their own: one write may ask them about a thousand builds */
-    public Applications(OtherMembers others, OtherMembers checkers, Supplier<Followers> followers, Loop loop) {
+    /**
+     * @param checkers the same members, with a limit of their own: one write may ask them about a thousand builds
+     * @param ownerMillis how long a write waits for the application whose own names it has
+     */
+    public Applications(OtherMembers others, OtherMembers checkers, Supplier<Followers> followers, Loop loop,
+            long ownerMillis) {
         this.others = others;
         this.checkers = checkers;
         this.followers = followers;
         this.loop = loop;
+        this.ownerMillis = ownerMillis;
+        this.expected = new ExpectedApplications(ownerMillis);
+    }
+
+    /**
+     * This member has opened its port for followers.
+     *
+     * @param caughtUp completes when they can follow it, with the profiles of the stored properties
+     */
+    public void expectFollowers(CompletionStage<Set<String>> caughtUp) {
+        expected.portOpened();
+        var unused = caughtUp.thenAccept(profiles -> expected.caughtUp(loop.nowMillis(), profiles.stream()));
+    }
+
+    public void reportCaveats(Caveats ofOwn) {
+        ownCaveats = ofOwn;
+        announce();
     }
 
     public void runs(Application application) {
@@ -76,13 +108,19 @@ public final class Applications {
 
     /** @param connected the other members */
     public void connected(Set<NodeId> connected) {
+        ofMembers.forEach((member, announced) -> {
+            if (!connected.contains(member)) {
+                expected.lost(loop.nowMillis(), announced.builds());
+            }
+        });
         ofMembers.keySet().retainAll(connected);
         connected.forEach(member -> ofMembers.putIfAbsent(member, NOT_ANNOUNCED));
         announce();
     }
 
-    public void announced(NodeId member, List<Build> builds) {
-        Set<Build> before = ofMembers.put(member, Set.copyOf(builds));
+    public void announced(NodeId member, Frame.Builds builds) {
+        Frame.Builds before = ofMembers.put(member, builds);
+        sumCaveats();
         if (before == null || before.equals(NOT_ANNOUNCED)) {
             // It may have missed what this member has announced.
             announce(member::equals);
@@ -90,14 +128,27 @@ public final class Applications {
     }
 
     public void announce() {
+        sumCaveats();
         announce(member -> true);
     }
 
+    private synchronized void sumCaveats() {
+        caveats = Caveats.sum(Stream.concat(Stream.of(announcement()), ofMembers.values().stream()).map(Frame.Builds::caveats));
+    }
+
+    private Frame.Builds announcement() {
+        return Frame.Builds.of(ownBuild(), own == null ? null : ownCaveats, followers.get().builds(),
+                followers.get().caveats());
+    }
+
+    /** By build, what its instances on all nodes have announced. */
+    public SortedMap<Build, Caveats> caveats() {
+        return caveats;
+    }
+
     private void announce(Predicate<NodeId> members) {
-        Application current = own;
-        if (current != null && !ofMembers.isEmpty()) {
-            Frame builds = new Frame.Builds(List.copyOf(Build.announced(followers.get().builds(), current.build())));
-            var unused = others.ask(members, FrameCodec.encode(builds), loop.limits().announceMillis());
+        if (own != null && !ofMembers.isEmpty()) {
+            var unused = others.ask(members, FrameCodec.encode(announcement()), loop.limits().announceMillis());
         }
     }
 
@@ -129,12 +180,66 @@ public final class Applications {
             long timeoutMillis) {
         Build here = ownBuild();
         // In the store of one application, a profile that nobody has belongs to another environment.
-        boolean reportsAbsent = !here.equals(Build.UNKNOWN)
+        boolean reportsAbsent = (isForFollower || !here.equals(Build.UNKNOWN))
                 && (followers.get() != Followers.NONE || here.profiles().contains(here.application()));
         if (!isForFollower && !reportsAbsent && announced().allMatch(build -> own != null && build.equals(here))) {
             return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
         }
         Inquiry asked = inquiry.get();
+        long beganMillis = loop.nowMillis();
+        long ownerAtMillis = beganMillis + Math.min(Math.max(ownerMillis, loop.limits().checkMillis()),
+                timeoutMillis - Math.min(timeoutMillis / 2, loop.limits().commitMillis()));
+        CheckRound first = round(asked, here, isForFollower);
+        CompletableFuture<CheckRound> ready = reportsAbsent && lacksExpected(first, beganMillis)
+                ? awaitExpected(first, ownerAtMillis).thenApply(waited -> round(asked, here, isForFollower))
+                : CompletableFuture.completedFuture(first);
+        return ready.thenCompose(round -> {
+            long now = loop.nowMillis();
+            long othersMillis = Math.min(loop.limits().checkMillis(), Math.max(1, (beganMillis + timeoutMillis - now) / 2));
+            SortedMap<Build, CompletableFuture<Reply>> replies = ask(round, othersMillis,
+                    Math.max(othersMillis, ownerAtMillis - now));
+            return CompletableFuture.allOf(replies.values().toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
+                Verdicts verdicts = round.result(
+                        build -> replies.containsKey(build) ? replies.get(build).join() : Application.NOT_CHECKED,
+                        rejecting -> isDryRun || rejections.tryReject(loop.nowMillis(), rejecting));
+                return reportsAbsent ? verdicts.alsoUnchecked(absent(round, now)) : verdicts;
+            });
+        });
+    }
+
+    /** Whether a reader of the write may connect soon. Just after its start, a member does not know who reads shared names. */
+    private boolean lacksExpected(CheckRound round, long now) {
+        return (expected.hasAny(now) && round.hasSharedNames())
+                || round.absent().stream().anyMatch(name -> expected.has(now, name) && !isRunning(name));
+    }
+
+    private CompletableFuture<Void> awaitExpected(CheckRound round, long deadlineMillis) {
+        long now = loop.nowMillis();
+        if (now >= deadlineMillis || !lacksExpected(round, now)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> paused = new CompletableFuture<>();
+        try {
+            loop.schedule(Math.min(POLL_MILLIS, deadlineMillis - now), () -> paused.complete(null));
+        } catch (RejectedExecutionException stopped) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return paused.thenCompose(passed -> awaitExpected(round, deadlineMillis));
+    }
+
+    /** @param name of an application, or one of its profiles */
+    private boolean isRunning(String name) {
+        return Stream.concat(Stream.of(ownBuild()), announced())
+                .anyMatch(build -> build.has(name) || build.application().equals(name));
+    }
+
+    /** Those that may read a name of the write, but had no instance to ask at {@code askedMillis}. */
+    private List<String> absent(CheckRound round, long askedMillis) {
+        return Stream.concat(round.absent().stream(), expected.names(askedMillis)
+                .filter(name -> !isRunning(name) && round.hasSharedNames()).map(PropertyName::printable)).toList();
+    }
+
+    private CheckRound round(Inquiry asked, Build here, boolean isForFollower) {
         // A store has hundreds of builds, and most writes concern those of one application.
         List<@Nullable String> profiles = asked.names().map(name -> Name.of(name).profile()).distinct().toList();
         SortedSet<Build> builds = announced().filter(build -> profiles.stream().anyMatch(build::mayRead))
@@ -142,25 +247,19 @@ public final class Applications {
         if (isForFollower || !here.equals(Build.UNKNOWN)) {
             builds.add(here);
         }
-        CheckRound round = new CheckRound(asked, builds, here, isForFollower);
-        SortedMap<Build, CompletableFuture<Reply>> replies = ask(round,
-                Math.min(loop.limits().checkMillis(), Math.max(1, timeoutMillis / 2)));
-        return CompletableFuture.allOf(replies.values().toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
-            Verdicts verdicts = round.result(
-                    build -> replies.containsKey(build) ? replies.get(build).join() : Application.NOT_CHECKED,
-                    rejecting -> isDryRun || rejections.tryReject(loop.nowMillis(), rejecting));
-            return reportsAbsent ? verdicts.alsoUnchecked(round.absent()) : verdicts;
-        });
+        return new CheckRound(asked, builds, here, isForFollower);
     }
 
-    private SortedMap<Build, CompletableFuture<Reply>> ask(CheckRound round, long timeoutMillis) {
+    private SortedMap<Build, CompletableFuture<Reply>> ask(CheckRound round, long othersMillis, long ownersMillis) {
         SortedMap<Build, CompletableFuture<Reply>> replies = new TreeMap<>();
         long askedMillis = loop.nowMillis();
         long leftBytes = SENT_BYTES_MAX;
         for (Map.Entry<Build, CheckRound.Part> entry : round.parts()) {
             Build build = entry.getKey();
             CheckRound.Part part = entry.getValue();
-            boolean mayAnswer = !build.equals(Build.UNKNOWN) && (!isSilent(build) || round.isOnlyOwner(build));
+            boolean isOwner = round.isOnlyOwner(build);
+            long timeoutMillis = isOwner ? ownersMillis : othersMillis;
+            boolean mayAnswer = !build.equals(Build.UNKNOWN) && (!isSilent(build) || isOwner);
             if (mayAnswer && part.values().length() <= VALUES_BYTES_MAX && part.bytes() <= leftBytes) {
                 leftBytes -= part.bytes();
                 replies.put(build, ask(new Question.Check(build, part.values(), part.inquiry()), timeoutMillis)
@@ -213,7 +312,8 @@ public final class Applications {
 
     /** The builds on all other nodes. Some occur several times. */
     private Stream<Build> announced() {
-        return Stream.concat(followers.get().builds().stream(), ofMembers.values().stream().flatMap(Set::stream));
+        return Stream.concat(followers.get().builds().stream(),
+                ofMembers.values().stream().flatMap(it -> it.builds().stream()));
     }
 
     private boolean isSilent(Build build) {
@@ -227,7 +327,8 @@ public final class Applications {
         Application current = own;
         boolean isHere = (current != null && current.build().equals(build)) || followers.get().builds().contains(build);
         NodeId member = isHere ? null
-                : ofMembers.entrySet().stream().filter(it -> it.getValue().contains(build)).map(Map.Entry::getKey).findFirst()
+                : ofMembers.entrySet().stream().filter(it -> it.getValue().builds().contains(build)).map(Map.Entry::getKey)
+                        .findFirst()
                         .orElse(null);
         CompletionStage<Reply> reply = member == null ? answer(question, timeoutMillis)
                 : checkers.ask(member::equals, question, timeoutMillis)

@@ -103,6 +103,12 @@ final class CheckRound {
         return build.has(profile) && (build.application().equals(profile) || applications.size() == 1);
     }
 
+    /** Whether the write has a name that any application may read. */
+    boolean hasSharedNames() {
+        return inquiry.names().map(name -> Name.of(name).profile())
+                .anyMatch(profile -> profile == null || !PropertyName.canNameApplication(profile));
+    }
+
     /** The applications that have names in the write, but no running instance. A build of an earlier version may be any. */
     List<String> absent() {
         boolean areAllKnown = builds.stream().allMatch(it -> !it.profiles().isEmpty() || it.equals(Build.UNKNOWN));

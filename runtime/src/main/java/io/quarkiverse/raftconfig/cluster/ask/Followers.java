@@ -2,12 +2,14 @@ package io.quarkiverse.raftconfig.cluster.ask;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 import io.quarkiverse.raftconfig.cluster.follow.FollowerCensus;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
@@ -33,7 +35,7 @@ public interface Followers extends Participant.Below {
         return Outdated.NONE;
     }
 
-    /** Completes when all that are connected now show {@code revision}, or at the timeout. Never fails. */
+    /** Completes when all that are connected now use {@code revision} or have failed to, or at the timeout. Never fails. */
     default CompletionStage<Reply.Awaited> await(long revision, long timeoutMillis) {
         return CompletableFuture.completedFuture(Reply.Awaited.NOBODY);
     }
@@ -41,6 +43,11 @@ public interface Followers extends Participant.Below {
     /** The builds of applications that follow this node, directly or through others. */
     default SortedSet<Build> builds() {
         return Collections.emptySortedSet();
+    }
+
+    /** Of the {@link #builds}, as far as they are announced. */
+    default SortedMap<Build, Caveats> caveats() {
+        return Collections.emptySortedMap();
     }
 
     /** The instances that follow this node, directly or through others. Never fails. */
@@ -63,7 +70,7 @@ public interface Followers extends Participant.Below {
     default void send(long link, Frame.Try frame, Consumer<Frame.Tried> answer) {
     }
 
-    /** @param listener called now, and when {@link #builds} has changed. Replaces the last one */
+    /** @param listener called now, and when {@link #builds} or {@link #caveats} have changed. Replaces the last one */
     default void onNewBuilds(Runnable listener) {
     }
 }

@@ -8,7 +8,7 @@
  *        │                Applications.ask         to the member that has announced the build, which may be this one
  *        ↓
  * each node on the way    Applications.answer      the node's own Application answers if it has the build
- *        │                Followers.ask            otherwise a direct follower that has announced it gets a Frame.Ask
+ *        │                FeedServer.ask           otherwise a direct follower that has announced it gets a Frame.Ask
  *        ↓
  * follower                LocalApplication.judge   the Reply.Checked goes back the same way
  *        ↓
@@ -16,8 +16,9 @@
  * </pre>
  *
  * {@code model} has what is asked and answered. {@code writes.Inquiries} turns a write into a question, and
- * {@code writes.UsageRules} has the rules that need the verdicts. Connections are behind {@link Followers} and
- * {@link OtherMembers}. A node knows which builds run below it from its {@code cluster.follow.FollowerCensus}.
+ * {@code writes.UsageRules} has the rules that need the verdicts. Connections are behind {@link OtherMembers} and
+ * {@link Followers}, which {@code cluster.node.feed.FeedServer} implements.
+ * A node knows which builds run below it from its {@code cluster.follow.FollowerCensus}.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.cluster.ask;

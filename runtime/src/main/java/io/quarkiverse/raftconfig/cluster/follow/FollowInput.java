@@ -13,8 +13,12 @@ public sealed interface FollowInput {
     record Received(long link, Frame frame) implements FollowInput {
     }
 
-    /** The connection could not be opened, or has ended, or delivered a malformed frame. */
+    /** The connection has failed or ended, or delivered a malformed frame. */
     record Closed(long link) implements FollowInput {
+    }
+
+    /** Nothing listens at the address of a {@link FollowEffects.Dial}, so the attempt has cost no other node anything. */
+    record Unreachable(long link) implements FollowInput {
     }
 
     /** A question of the application of this node, or of one of its followers ({@link Serving#received}). */

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 
@@ -21,7 +22,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
  *
  * <pre>
  * Report    how many, and their lowest revision     {@link #total}
- * Builds    which builds can be asked               {@link #builds}
+ * Builds    which builds can be asked               {@link #builds}, {@link #caveats}
  * Pending   how many need a restart                 {@link #outdated}
  * Census    the condition of each build             {@link #instances}
  * </pre>
@@ -31,12 +32,14 @@ public final class FollowerCensus {
     /** Null if it must be computed again. */
     private @Nullable SortedSet<Build> builds;
     /** Null if it must be computed again. */
+    private @Nullable SortedMap<Build, Caveats> caveats;
+    /** Null if it must be computed again. */
     private @Nullable Outdated outdated;
 
     /** One direct follower, with those below it. Until it reports, it is one unknown instance without a state. */
     private static final class Subtree {
         Frame.Report total = new Frame.Report(1, 0);
-        List<Build> builds = List.of(Build.UNKNOWN);
+        Frame.Builds announced = new Frame.Builds(List.of(Build.UNKNOWN));
         Outdated outdated = Outdated.NONE;
         Frame.Census instances = Frame.Census.EMPTY;
 
@@ -58,6 +61,7 @@ public final class FollowerCensus {
     void remove(long link) {
         if (byLink.remove(link) != null) {
             builds = null;
+            caveats = null;
             outdated = null;
         }
     }
@@ -76,8 +80,11 @@ public final class FollowerCensus {
         if (frame instanceof Frame.Report report) {
             subtree.total = report;
         } else if (frame instanceof Frame.Builds announced) {
-            subtree.builds = List.copyOf(Build.limited(announced.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1)));
+            subtree.announced = new Frame.Builds(
+                    List.copyOf(Build.limited(announced.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1))),
+                    announced.caveats());
             builds = null;
+            caveats = null;
         } else if (frame instanceof Frame.Pending pending) {
             subtree.outdated = mayServe ? pending.outdated() : Outdated.of(pending.outdated().byName().keySet());
             outdated = null;
@@ -107,15 +114,32 @@ public final class FollowerCensus {
         SortedSet<Build> all = builds;
         if (all == null) {
             all = Collections.unmodifiableSortedSet(
-                    Build.limited(byLink.values().stream().flatMap(it -> it.builds.stream()).sorted()));
+                    Build.limited(byLink.values().stream().flatMap(it -> it.announced.builds().stream()).sorted()));
             builds = all;
         }
         return all;
     }
 
+    /** Of the {@link #builds}, as far as they are announced. */
+    public SortedMap<Build, Caveats> caveats() {
+        SortedMap<Build, Caveats> all = caveats;
+        if (all == null) {
+            all = Caveats.sum(byLink.values().stream().map(it -> it.announced.caveats()));
+            caveats = all;
+        }
+        return all;
+    }
+
+    /** The direct followers that answer a {@link Question.Await}. */
+    List<Long> linksThatAwait() {
+        return byLink.entrySet().stream().filter(it -> !it.getValue().announced.caveats().isEmpty()).map(Map.Entry::getKey)
+                .toList();
+    }
+
     /** The direct followers that have {@code build}, themselves or below them. */
     List<Long> linksTo(Build build) {
-        return byLink.entrySet().stream().filter(it -> it.getValue().builds.contains(build)).map(Map.Entry::getKey).toList();
+        return byLink.entrySet().stream().filter(it -> it.getValue().announced.builds().contains(build)).map(Map.Entry::getKey)
+                .toList();
     }
 
     /** The followers that use older values until they restart. */

@@ -1,12 +1,10 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -14,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
@@ -70,8 +69,9 @@ public final class Following {
     private Frame.Report reported = Frame.Report.NONE;
     private long reportedAtMillis;
     private Build own = Build.UNKNOWN;
-    /** What the source knows of the builds on this node and below it. */
-    private SortedSet<Build> announced = Collections.emptySortedSet();
+    private @Nullable Caveats ownCaveats;
+    /** What the source knows of the builds on this node and below it; null for nothing. */
+    private Frame.@Nullable Builds announced;
     private long announcedAtMillis;
     private Instances ownCondition = Instances.of(1, 0);
     /** What the source knows of old values on this node and below it. */
@@ -107,6 +107,16 @@ public final class Following {
     /** The application of this node has started. Announced at the next step. */
     public void runs(Build build) {
         own = build;
+    }
+
+    /** Sets the caveats of the application on this node. Announced at the next step. */
+    public void reportCaveats(Caveats caveats) {
+        ownCaveats = caveats;
+    }
+
+    /** Whether a source has accepted this node, and is still connected. */
+    public boolean hasSource() {
+        return source != null;
     }
 
     /** Sets what the next reports say about the application on this node. */
@@ -154,6 +164,8 @@ public final class Following {
             }
         } else if (input instanceof FollowInput.Closed closed) {
             onClosed(now, closed.link());
+        } else if (input instanceof FollowInput.Unreachable unreachable) {
+            onUnreachable(now, unreachable.link());
         } else if (input instanceof FollowInput.Ask ask) {
             requests.add(now, ask);
         } else if (!(input instanceof FollowInput.TimePassed)) {
@@ -245,7 +257,7 @@ public final class Following {
         referredTo = new ArrayList<>();
         dialAtMillis = now + random.nextLong(settings.moveMillisMin(), settings.moveMillisMax() + 1);
         reportedAtMillis = now - Timing.ALIVE_MILLIS;
-        announced = Collections.emptySortedSet();
+        announced = null;
         reportedOutdated = Outdated.NONE;
         counted = Frame.Census.EMPTY;
         onAlive(now, upstream, alive);
@@ -362,6 +374,16 @@ public final class Following {
         }
     }
 
+    /** Only failed handshakes lengthen the delay, because thousands of those could overload a member. */
+    private void onUnreachable(long now, long link) {
+        if (source != null) {
+            onClosed(now, link);
+        } else if (candidate != null && candidate.link == link) {
+            candidate = null;
+            dialAtMillis = now + 1 + random.nextLong(Timing.QUICK_REDIAL_MILLIS_MAX);
+        }
+    }
+
     private void leave(long now, Source upstream, Reason reason) {
         close.add(new FollowEffects.Close(upstream.link, reason));
         lost(now);
@@ -384,13 +406,18 @@ public final class Following {
     private void reject(long now, Source upstream, Reason reason) {
         close.add(new FollowEffects.Close(upstream.link, reason));
         failed(now);
+        if (reason == Reason.AGED && source == null) {
+            // The members may have a majority soon, and then they expect their followers.
+            dialAtMillis = Math.min(dialAtMillis,
+                    now + Timing.QUICK_REDIAL_MILLIS_MAX + random.nextLong(Timing.QUICK_REDIAL_MILLIS_MAX));
+        }
     }
 
     private void failed(long now) {
         candidate = null;
         long delayMillisMax = Math.min(settings.redialMillisMax(), Timing.REDIAL_MILLIS << Math.min(failures++, 10));
         if (feedStatus() == null) {
-            delayMillisMax = Math.min(delayMillisMax, Timing.START_REDIAL_MILLIS_MAX);
+            delayMillisMax = Math.min(delayMillisMax, Timing.QUICK_REDIAL_MILLIS_MAX);
         }
         dialAtMillis = now + 1 + random.nextLong(delayMillisMax);
     }
@@ -427,14 +454,14 @@ public final class Following {
     }
 
     private void announce(long now, Source upstream) {
-        if (!announced.isEmpty() && now - announcedAtMillis < Timing.REPORT_MILLIS_MIN) {
+        if (announced != null && now - announcedAtMillis < Timing.REPORT_MILLIS_MIN) {
             return;
         }
-        SortedSet<Build> builds = Build.announced(serving.census().builds(), own);
+        Frame.Builds builds = Frame.Builds.of(own, ownCaveats, serving.census().builds(), serving.census().caveats());
         if (!builds.equals(announced)) {
             announced = builds;
             announcedAtMillis = now;
-            sendUp(upstream, List.of(new Frame.Builds(List.copyOf(builds))));
+            sendUp(upstream, List.of(builds));
         }
     }
 

@@ -4,12 +4,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -55,10 +58,30 @@ public sealed interface Frame {
     /**
      * From a follower, at first and after changes: which builds of applications run on it and below it. Sources of an earlier
      * version ignore it.
+     *
+     * @param caveats of these builds; missing for instances of an earlier version, and for those below them
      */
-    record Builds(List<Build> builds) implements Frame {
+    record Builds(List<Build> builds, SortedMap<Build, Caveats> caveats) implements Frame {
         public Builds {
             builds = List.copyOf(builds);
+            SortedMap<Build, Caveats> listed = new TreeMap<>(caveats);
+            listed.keySet().retainAll(new TreeSet<>(builds));
+            caveats = Collections.unmodifiableSortedMap(listed);
+        }
+
+        public Builds(List<Build> builds) {
+            this(builds, Collections.emptySortedMap());
+        }
+
+        /**
+         * What a node announces for itself and its followers.
+         *
+         * @param ownCaveats null while its application starts
+         */
+        public static Builds of(Build own, @Nullable Caveats ownCaveats, SortedSet<Build> below,
+                SortedMap<Build, Caveats> caveatsBelow) {
+            return new Builds(List.copyOf(Build.announced(below, own)),
+                    ownCaveats == null ? caveatsBelow : Caveats.sum(Stream.of(Map.of(own, ownCaveats), caveatsBelow)));
         }
     }
 
@@ -93,7 +116,7 @@ public sealed interface Frame {
     }
 
     /**
-     * From a follower: a request for the members. From a source: a {@link Question.Check}.
+     * From a follower: a request for the members. From a source: a {@link Question.Check} or {@link Question.Await}.
      *
      * @param id unique among the open requests of the connection
      */

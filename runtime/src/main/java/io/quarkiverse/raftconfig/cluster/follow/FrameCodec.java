@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationCodec;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Description;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
@@ -26,8 +27,8 @@ import io.quarkiverse.raftconfig.raft.codec.Variants;
 public final class FrameCodec {
     /** The version of frames with appended fields. Without a value for them, version 1 is written. */
     private static final int EXTENDED = 2;
-    /** The version of an answer to a write that has the verdicts too. */
-    private static final int WITH_VERDICTS = 3;
+    /** The version of frames to which fields were appended a second time. */
+    private static final int EXTENDED_AGAIN = 3;
     /** A node of an earlier version announces so many builds besides its own, and leaves out the others without a sign. */
     private static final int FORMER_BUILDS_MAX = 31;
     private static final long TIMEOUT_MILLIS_MAX = 86_400_000;
@@ -70,8 +71,9 @@ public final class FrameCodec {
             .add(2, Reply.ReadAt.class,
                     (out, it) -> out.field(it.place(), FrameCodec::write).field(it.verdicts(), FrameCodec::write),
                     (in, version) -> new Reply.ReadAt(place(in), verdicts(in, version)))
-            .add(3, Reply.Awaited.class, (out, it) -> out.i64(it.followers()).i64(it.behind()).i64(it.lost()),
-                    in -> new Reply.Awaited(in.natural(), in.natural(), in.natural()))
+            .add(3, Reply.Awaited.class, FrameCodec::write,
+                    (in, version) -> new Reply.Awaited(in.natural(), in.natural(), in.natural(),
+                            version < EXTENDED ? List.of() : in.all(20, ApplicationCodec::stuckPlace)))
             .add(4, Reply.Failed.class, (out, it) -> out.u8(KINDS.indexOf(it.kind()) + 1).string(it.reason()),
                     in -> new Reply.Failed(kind(in.u8()), in.string()))
             .add(5, Reply.Checked.class, FrameCodec::write, FrameCodec::checked);
@@ -100,8 +102,7 @@ public final class FrameCodec {
                     in -> new Frame.Part(in.flag(), in.bytes()))
             .add(8, Frame.Answer.class, (out, it) -> out.i64(it.id()).field(it.reply(), REPLIES::write),
                     (in, version) -> new Frame.Answer(in.i64(), REPLIES.read(in, version)))
-            .add(9, Frame.Builds.class, (out, it) -> out.all(it.builds(), ApplicationCodec::write),
-                    (in, version) -> new Frame.Builds(builds(in, version)))
+            .add(9, Frame.Builds.class, FrameCodec::write, FrameCodec::builds)
             .add(10, Frame.Try.class, (out, it) -> {
                 out.i64(it.trial()).u8(STEPS.indexOf(it.step())).i64(it.revision())
                         .all(it.leftOut(), ByteWriter::string).all(it.one(), ApplicationCodec::write)
@@ -122,7 +123,7 @@ public final class FrameCodec {
             .add(12, Frame.Pending.class, (out, it) -> ApplicationCodec.write(out, it.outdated()),
                     in -> new Frame.Pending(ApplicationCodec.outdated(in)))
             .add(13, Frame.Census.class, (out, it) -> ApplicationCodec.writeCensus(out, it.builds()),
-                    (in, version) -> new Frame.Census(ApplicationCodec.census(in, version >= EXTENDED)));
+                    (in, version) -> new Frame.Census(ApplicationCodec.census(in, version)));
 
     private FrameCodec() {
     }
@@ -144,8 +145,7 @@ public final class FrameCodec {
     }
 
     static void write(ByteWriter out, Frame frame) {
-        int version = frame instanceof Frame.Answer answer ? version(answer.reply()) : isExtended(frame) ? EXTENDED : 1;
-        FRAMES.writeMessage(out, version, frame);
+        FRAMES.writeMessage(out, version(frame), frame);
     }
 
     /** @throws MalformedException if the bytes are anything else than one frame */
@@ -155,6 +155,17 @@ public final class FrameCodec {
         return frame;
     }
 
+    private static int version(Frame frame) {
+        if (frame instanceof Frame.Answer answer) {
+            return version(answer.reply());
+        } else if (frame instanceof Frame.Census census) {
+            return ApplicationCodec.version(census.builds());
+        } else if (frame instanceof Frame.Builds announced && !announced.caveats().isEmpty()) {
+            return EXTENDED_AGAIN;
+        }
+        return isExtended(frame) ? EXTENDED : 1;
+    }
+
     private static boolean isExtended(Frame frame) {
         if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
             return check.inquiry() != null;
@@ -162,8 +173,6 @@ public final class FrameCodec {
             return request.about() != null;
         } else if (frame instanceof Frame.Tried tried) {
             return !tried.tally().uses().isEmpty();
-        } else if (frame instanceof Frame.Census census) {
-            return ApplicationCodec.isExtended(census.builds());
         } else if (frame instanceof Frame.Builds announced) {
             return announced.builds().size() >= FORMER_BUILDS_MAX;
         }
@@ -176,13 +185,17 @@ public final class FrameCodec {
             return version(written.verdicts());
         } else if (reply instanceof Reply.ReadAt read) {
             return version(read.verdicts());
+        } else if (reply instanceof Reply.Awaited awaited) {
+            return awaited.stuck().isEmpty() ? 1 : EXTENDED;
+        } else if (reply instanceof Reply.Checked checked && !checked.verdict().remaining().isEmpty()) {
+            return EXTENDED_AGAIN;
         }
         return reply instanceof Reply.Checked checked
                 && (!checked.verdict().equals(Verdict.NONE) || checked.description() != null) ? EXTENDED : 1;
     }
 
     private static int version(Verdicts verdicts) {
-        return verdicts.byBuild() != null ? WITH_VERDICTS : verdicts.unchecked().isEmpty() ? 1 : EXTENDED;
+        return verdicts.byBuild() != null ? EXTENDED_AGAIN : verdicts.unchecked().isEmpty() ? 1 : EXTENDED;
     }
 
     private static void write(ByteWriter out, Verdicts verdicts) {
@@ -197,30 +210,54 @@ public final class FrameCodec {
 
     private static Verdicts verdicts(ByteReader in, int version) {
         List<String> unchecked = version < EXTENDED ? List.of() : in.all(4, ByteReader::string);
-        return version < WITH_VERDICTS ? new Verdicts(unchecked, List.of(), null)
+        return version < EXTENDED_AGAIN ? new Verdicts(unchecked, List.of(), null)
                 : new Verdicts(unchecked, in.all(4, ByteReader::string),
                         ApplicationCodec.map(in, ApplicationCodec::build, ApplicationCodec::verdict));
     }
 
     private static void write(ByteWriter out, Reply.Checked checked) {
         out.all(checked.problems(), (to, problem) -> to.string(problem.name()).string(problem.reason()));
-        if (version(checked) >= EXTENDED) {
+        int version = version(checked);
+        if (version >= EXTENDED) {
             out.field(checked.verdict(), ApplicationCodec::write).optional(checked.description(), ApplicationCodec::write);
+        }
+        if (version >= EXTENDED_AGAIN) {
+            ApplicationCodec.writeRemaining(out, checked.verdict());
         }
     }
 
     private static Reply.Checked checked(ByteReader in, int version) {
         List<Reply.Problem> problems = in.all(8, from -> new Reply.Problem(from.string(), from.string()));
-        return version < EXTENDED ? new Reply.Checked(problems)
-                : new Reply.Checked(problems, ApplicationCodec.verdict(in), in.optional(ApplicationCodec::description));
+        if (version < EXTENDED) {
+            return new Reply.Checked(problems);
+        }
+        Verdict verdict = ApplicationCodec.verdict(in);
+        Description description = in.optional(ApplicationCodec::description);
+        return new Reply.Checked(problems, version < EXTENDED_AGAIN ? verdict : ApplicationCodec.withRemaining(in, verdict),
+                description);
     }
 
-    private static List<Build> builds(ByteReader in, int version) {
+    private static void write(ByteWriter out, Reply.Awaited awaited) {
+        out.i64(awaited.followers()).i64(awaited.behind()).i64(awaited.lost());
+        if (!awaited.stuck().isEmpty()) {
+            out.all(awaited.stuck(), ApplicationCodec::write);
+        }
+    }
+
+    private static void write(ByteWriter out, Frame.Builds announced) {
+        out.all(announced.builds(), ApplicationCodec::write);
+        if (!announced.caveats().isEmpty()) {
+            ApplicationCodec.writeMap(out, announced.caveats(), ApplicationCodec::write, ApplicationCodec::write);
+        }
+    }
+
+    private static Frame.Builds builds(ByteReader in, int version) {
         List<Build> builds = new ArrayList<>(in.all(8, ApplicationCodec::build));
         if (version < EXTENDED && builds.size() >= FORMER_BUILDS_MAX) {
             builds.add(Build.UNKNOWN);
         }
-        return builds;
+        return version < EXTENDED_AGAIN ? new Frame.Builds(builds)
+                : new Frame.Builds(builds, ApplicationCodec.map(in, ApplicationCodec::build, ApplicationCodec::caveats));
     }
 
     private static void write(ByteWriter out, Place place) {

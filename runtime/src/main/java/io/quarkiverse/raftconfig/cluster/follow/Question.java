@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.cluster.follow;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
@@ -40,7 +41,10 @@ public sealed interface Question {
     record Check(Build build, Bytes values, @Nullable Inquiry inquiry) implements Question {
     }
 
-    /** Answered when all followers that are connected now have this revision, or shortly before the timeout. */
+    /**
+     * Answered when all followers that are connected now use this revision, or shortly before the timeout. A source passes it
+     * down to those that have announced {@link Caveats}: earlier versions would not answer.
+     */
     record Await(long revision) implements Question {
         /** How long to wait, so that the answer arrives within {@code timeoutMillis}. */
         public static long shorter(long timeoutMillis) {

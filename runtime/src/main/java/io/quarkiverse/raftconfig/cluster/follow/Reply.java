@@ -1,10 +1,12 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Description;
+import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -53,19 +55,36 @@ public sealed interface Reply {
     }
 
     /**
-     * How many followers have the revision, of those that were connected at the time of the question.
+     * How many followers use the revision, of those that were connected at the time of the question.
      *
      * @param followers all of them
-     * @param behind how many of them may lack it
+     * @param behind how many of them may lack it, or have a place that does not use its values
      * @param lost how many of them have disconnected since: they may follow another node
+     * @param stuck the first {@link #STUCK_MAX} of these places
      */
-    record Awaited(long followers, long behind, long lost) implements Reply {
+    record Awaited(long followers, long behind, long lost, List<StuckPlace> stuck) implements Reply {
+
+        private static final int STUCK_MAX = 20;
 
         /** Of a node without followers. */
         public static final Awaited NOBODY = new Awaited(0, 0, 0);
 
+        public Awaited {
+            stuck = stuck.stream().limit(STUCK_MAX).toList();
+        }
+
+        public Awaited(long followers, long behind, long lost) {
+            this(followers, behind, lost, List.of());
+        }
+
         public Awaited and(Awaited other) {
-            return new Awaited(followers + other.followers, behind + other.behind, lost + other.lost);
+            return new Awaited(followers + other.followers, behind + other.behind, lost + other.lost,
+                    Stream.concat(stuck.stream(), other.stuck.stream()).toList());
+        }
+
+        /** For a follower, which does not learn what other applications have. */
+        public Awaited withoutPlaces() {
+            return new Awaited(followers, behind, lost);
         }
     }
 

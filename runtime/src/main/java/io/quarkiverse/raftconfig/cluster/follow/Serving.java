@@ -170,6 +170,17 @@ public final class Serving {
         return latest.link;
     }
 
+    /**
+     * Asks the followers whether their applications use a revision. The host gets the answers as frames.
+     *
+     * @return the connections of those that will answer. For the others, only their reports are known
+     */
+    public List<Long> ask(long id, long timeoutMillis, Question.Await question) {
+        List<Long> links = census.linksThatAwait();
+        links.forEach(link -> send(link, new Frame.Ask(id, timeoutMillis, question)));
+        return links;
+    }
+
     /** The followers by connection, for {@link #awaited}. */
     public SortedMap<Long, Frame.Report> belowByLink() {
         SortedMap<Long, Frame.Report> below = new TreeMap<>();

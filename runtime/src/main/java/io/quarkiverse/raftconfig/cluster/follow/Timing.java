@@ -11,8 +11,11 @@ public final class Timing {
     /** How long a follower that starts looks for confirmed values, before it uses others. */
     public static final long START_MILLIS = 5_000;
 
-    /** The longest random delay between attempts of a follower without a state: its application waits for one. */
-    static final long START_REDIAL_MILLIS_MAX = 1_000;
+    /**
+     * The longest random delay between attempts while the store is down, or a follower has no state. A member that has started
+     * waits only a moment for its followers, and an application waits for its first state.
+     */
+    static final long QUICK_REDIAL_MILLIS_MAX = 1_000;
 
     /** How long a follower is served after it was referred to others. */
     static final long LEAVE_MILLIS_MAX = 5_000;

@@ -1,6 +1,8 @@
 package io.quarkiverse.raftconfig.cluster.node;
 
 import java.time.Instant;
+import java.util.Collections;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -10,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
@@ -76,6 +80,15 @@ public interface Node {
      * @return completes within {@code timeoutMillis}; never fails
      */
     CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
+
+    /** Announces what writes must know about the application on this node. Called before {@link #runs}, and after changes. */
+    default void reportCaveats(Caveats caveats) {
+    }
+
+    /** By build, what its running instances have announced. A follower knows none. */
+    default SortedMap<Build, Caveats> caveats() {
+        return Collections.emptySortedMap();
+    }
 
     /** On a follower, reports to the members whether the application needs a restart, and which beans have failed. */
     default void reportCondition(Instances condition) {

@@ -20,6 +20,8 @@ import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Applications;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.OtherMembers;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
@@ -91,7 +93,7 @@ public final class RaftNode implements Node, Cluster {
         refuseForbiddenPeers(settings, lifecycle.status());
         this.requests = lifecycle.requests;
         this.below = new NodesBelow(others, this::followers, () -> status().leader(), loop.limits());
-        this.applications = new Applications(others, this::askForCheck, this::followers, loop);
+        this.applications = new Applications(others, this::askForCheck, this::followers, loop, settings.ownerCheckMillis());
         this.participant = new ParticipantHost(status().identity().nodeId().value(), status().identity().storageId().low(),
                 loop);
         requests.members().answerForFollowers(this::answerAboutFollowers, connected -> {
@@ -275,7 +277,7 @@ public final class RaftNode implements Node, Cluster {
         Frame frame = FrameCodec.decode(message);
         CompletionStage<? extends Reply> reply;
         if (frame instanceof Frame.Builds report) {
-            applications.announced(from, report.builds());
+            applications.announced(from, report);
             return CompletableFuture.completedFuture(message);
         } else if (frame instanceof Frame.Census) {
             return applications.census().thenApply(FrameCodec::encode);
@@ -315,6 +317,16 @@ public final class RaftNode implements Node, Cluster {
     }
 
     @Override
+    public void reportCaveats(Caveats caveats) {
+        applications.reportCaveats(caveats);
+    }
+
+    @Override
+    public SortedMap<Build, Caveats> caveats() {
+        return applications.caveats();
+    }
+
+    @Override
     public ConductedTrial conduct(ConductedTrial.Values values) {
         return new ConductedTrial(loop, participant, below, ThreadLocalRandom.current().nextLong(), applications::builds,
                 values);
@@ -344,6 +356,7 @@ public final class RaftNode implements Node, Cluster {
     public void serves(Followers own) {
         followers = own;
         own.onNewBuilds(applications::announce);
+        applications.expectFollowers(caughtUp().thenApply(done -> state().visible().profiles()));
     }
 
     @Override

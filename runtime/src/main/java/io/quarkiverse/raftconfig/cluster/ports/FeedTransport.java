@@ -38,16 +38,28 @@ public interface FeedTransport {
 
     /** No node can be followed at the dialled address. The message is the reason in plain words, without an address. */
     final class UnreachableException extends RuntimeException {
-        private final boolean isRejection;
+        private final Kind kind;
 
-        /** @param isRejection whether a node has answered, but the credentials of the two don't match */
-        public UnreachableException(String reason, boolean isRejection) {
+        public enum Kind {
+            /** Nothing has accepted a connection. */
+            DOWN,
+            /** A connection has ended during its handshake. */
+            FAILED,
+            /** Something has answered, but the address or the credentials are wrong. */
+            REJECTED
+        }
+
+        public UnreachableException(String reason, Kind kind) {
             super(reason);
-            this.isRejection = isRejection;
+            this.kind = kind;
         }
 
         public boolean isRejection() {
-            return isRejection;
+            return kind == Kind.REJECTED;
+        }
+
+        public boolean isDown() {
+            return kind == Kind.DOWN;
         }
     }
 }

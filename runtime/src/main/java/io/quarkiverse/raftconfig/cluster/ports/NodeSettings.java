@@ -22,13 +22,17 @@ import io.quarkiverse.raftconfig.raft.RaftSettings;
  * @param history how much of the history is kept
  * @param limits of the size of the state
  * @param snapshotChunkBytes how much of a snapshot is sent to a peer at once
+ * @param ownerCheckMillis how long a write waits for the application whose own names it has
  */
 public record NodeSettings(RaftSettings raft, SortedMap<NodeId, String> members, int snapshotEntries, long snapshotBytes,
         int inFlightMax, int idempotencyKeysMax, long idempotencyAgeMillis, HistoryLimits history, StoreLimits limits,
-        MembershipSettings membership, int snapshotChunkBytes) {
+        MembershipSettings membership, int snapshotChunkBytes, long ownerCheckMillis) {
 
     /** The usual {@link #snapshotChunkBytes}. */
     public static final int SNAPSHOT_CHUNK_BYTES = 256 << 10;
+
+    /** The usual {@link #ownerCheckMillis}. */
+    public static final long CHECK_MILLIS = 3_000;
 
     public NodeSettings {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));

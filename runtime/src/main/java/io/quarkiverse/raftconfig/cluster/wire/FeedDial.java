@@ -19,6 +19,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport.UnreachableException;
+import io.quarkiverse.raftconfig.cluster.ports.FeedTransport.UnreachableException.Kind;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.cluster.wire.tls.Tls;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFailure;
@@ -32,6 +33,10 @@ final class FeedDial {
     /** Completes advice that was written for peers. */
     private static final String SECRET = "peer.secret";
     private static final String TOKENS = ". A follow token must be made from the secret of those nodes";
+    /** Most often an HTTP server has answered. */
+    private static final String WITHOUT_TLS = "it answers without TLS, so the port is probably wrong. Use the "
+            + "quarkus.raft-config.followers.port of the members, such as 7431, and not the port of their console. If the port is "
+            + "right, the members run without TLS";
 
     private final VertxLoop loop;
     private final @Nullable Tls tls;
@@ -42,6 +47,7 @@ final class FeedDial {
     private String reason = "its host name has no address";
     /** Why this node and the one at an address don't trust each other; null if that has not happened. */
     private @Nullable String rejection;
+    private boolean hasConnected;
 
     FeedDial(VertxLoop loop, @Nullable Tls tls, FeedSettings settings, ChannelGroup channels,
             List<InetSocketAddress> addresses, CompletableFuture<FeedLink> outcome) {
@@ -58,7 +64,8 @@ final class FeedDial {
     void start() {
         InetSocketAddress next = left.poll();
         if (next == null) {
-            outcome.completeExceptionally(new UnreachableException(rejection == null ? reason : rejection, rejection != null));
+            outcome.completeExceptionally(rejection != null ? new UnreachableException(rejection, Kind.REJECTED)
+                    : new UnreachableException(reason, hasConnected ? Kind.FAILED : Kind.DOWN));
         } else {
             connect(next, tls);
         }
@@ -80,6 +87,7 @@ final class FeedDial {
                     }
                 }).connect(address).addListener(connected -> {
                     if (connected.isSuccess()) {
+                        hasConnected = true;
                         attempt.begin(((ChannelFuture) connected).channel());
                     } else {
                         failed("it accepts no connection");
@@ -123,7 +131,7 @@ final class FeedDial {
             }
             String ofTls = TlsFailure.words(cause);
             if (ofTls != null && ofTls.contains(SECRET)) {
-                rejection = ofTls + TOKENS;
+                rejection = ofTls.equals(TlsFailure.IN_PLAIN_TEXT) ? WITHOUT_TLS : ofTls + TOKENS;
                 FeedDial.this.failed(rejection);
             } else if (ofTls != null) {
                 // Such as an expired certificate of the member: that is an outage of the store.

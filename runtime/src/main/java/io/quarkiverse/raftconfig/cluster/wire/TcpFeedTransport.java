@@ -130,7 +130,8 @@ public final class TcpFeedTransport implements FeedTransport {
                     if (resolved.isSuccess()) {
                         new FeedDial(loop, tls, settings, channels, resolved.getNow(), outcome).start();
                     } else {
-                        outcome.completeExceptionally(new UnreachableException("its host name has no address", false));
+                        outcome.completeExceptionally(
+                                new UnreachableException("its host name has no address", UnreachableException.Kind.DOWN));
                     }
                 }));
         return outcome;

@@ -119,6 +119,11 @@ public final class Name {
         return start == 0 ? null : text.substring(1, start - 1);
     }
 
+    /** Whether an application with these profiles reads it. */
+    public boolean isReadWith(List<String> profiles) {
+        return start == 0 || profiles.contains(profile());
+    }
+
     public String withoutProfile() {
         return text.substring(start);
     }

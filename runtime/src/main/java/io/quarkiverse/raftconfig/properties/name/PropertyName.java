@@ -56,7 +56,11 @@ public final class PropertyName {
 
     /** As {@link #isApplication}, but not for the profiles that all applications of Quarkus have. */
     public static boolean canNameApplication(String profile) {
-        return isApplication(profile) && !List.of("prod", "dev", "test").contains(profile);
+        return isApplication(profile) && !isStandardProfile(profile);
+    }
+
+    public static boolean isStandardProfile(String profile) {
+        return List.of("prod", "dev", "test").contains(profile);
     }
 
     public static boolean isProfile(String text) {

@@ -270,6 +270,11 @@ public final class Encryption {
         return survey(state).unprotected;
     }
 
+    /** The ids of all keys of this node. */
+    public List<Integer> keyIds() {
+        return keyring.ids();
+    }
+
     /** The id of {@code secrets.key}; null if it is not set. */
     public @Nullable String keyId() {
         ValueKey key = keyring.current();

@@ -40,7 +40,7 @@ public final class ValueKey {
         this.nonceKey = keys.key("nonces", KEY_BYTES);
     }
 
-    int id() {
+    public int id() {
         return id;
     }
 

@@ -1,23 +1,40 @@
 package io.quarkiverse.raftconfig.properties.state;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
 
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 
 /**
  * A state with secrets in clear text: for the application and for writes, never for the HTTP API. What this node can't decrypt
- * is left out. {@link ClearStates} makes it.
+ * is left out, but the configuration of the application keeps its last value. {@link ClearStates} makes it.
  */
 public final class ClearState extends VisibleState {
-    public static final ClearState EMPTY = new ClearState(PublishedState.EMPTY);
+    public static final ClearState EMPTY = new ClearState(PublishedState.EMPTY, TreePMap.empty());
 
+    final TreePMap<String, Unreadable> unreadable;
     private final SeenState seen;
+    private volatile @Nullable TreePMap<String, Property> shown;
 
-    ClearState(PublishedState decrypted) {
+    /**
+     * A stored property that this node can't decrypt.
+     *
+     * @param revision that has written it
+     * @param last the last value that this node could read
+     */
+    record Unreadable(long revision, @Nullable Property last) {
+    }
+
+    ClearState(PublishedState decrypted, TreePMap<String, Unreadable> unreadable) {
         super(decrypted);
+        this.unreadable = unreadable;
         this.seen = new SeenState(this, null, 0);
     }
 
@@ -26,14 +43,48 @@ public final class ClearState extends VisibleState {
         return seen;
     }
 
+    /** The names of the stored properties that this node can't decrypt. */
+    public Set<String> unreadable() {
+        return unreadable.keySet();
+    }
+
+    /** The names that {@code revision} has changed, also those whose values this node can't decrypt. */
+    public List<String> changedBy(long revision) {
+        return Stream
+                .concat(revisionsAfter(revision - 1).stream().limit(1).flatMap(it -> it.changes().stream())
+                        .map(PropertyChange::name),
+                        unreadable.entrySet().stream().filter(it -> it.getValue().revision == revision).map(Map.Entry::getKey))
+                .distinct().toList();
+    }
+
+    /** As {@link #find}, with last values. */
+    @Nullable
+    Property findShown(String name) {
+        Unreadable secret = unreadable.isEmpty() ? null : unreadable.get(name);
+        return secret == null ? find(name) : secret.last;
+    }
+
+    /** All properties, with last values. */
+    TreePMap<String, Property> shown() {
+        TreePMap<String, Property> all = shown;
+        if (all == null) {
+            all = InternalNames.persistent(table().properties());
+            for (Property last : unreadable.values().stream().flatMap(it -> Stream.ofNullable(it.last)).toList()) {
+                all = all.plus(last.name(), last);
+            }
+            shown = all;
+        }
+        return all;
+    }
+
     /** The properties as they would be after {@code changes}. */
     public HypotheticalState after(List<Transaction.Change> changes) {
-        return new HypotheticalState(InternalNames.persistent(table().properties()), revision()).after(changes);
+        return new HypotheticalState(shown(), revision()).after(changes);
     }
 
     @Override
     public ClearState asOf(long revision) {
-        return new ClearState(stored.asOf(revision));
+        return new ClearState(stored.asOf(revision), TreePMap.empty());
     }
 
     /** As {@link NextPlanStep#in}, which needs the planned values in clear text. */

@@ -52,9 +52,25 @@ public final class ClearStates {
             return last.clear;
         }
         boolean follows = stored.repairs() == last.stored.repairs() && stored.history().reaches(last.stored.revision());
-        ClearState clear = new ClearState(follows ? after(last, stored) : whole(stored));
+        PublishedState decrypted = follows ? after(last, stored) : whole(stored);
+        ClearState clear = new ClearState(decrypted,
+                decrypted == stored ? TreePMap.empty() : unreadable(last, stored, decrypted, follows));
         newest = new Newest(stored, clear);
         return clear;
+    }
+
+    /** @param follows whether the history shows all changes since {@code last} */
+    private static TreePMap<String, ClearState.Unreadable> unreadable(Newest last, PublishedState stored,
+            PublishedState decrypted,
+            boolean follows) {
+        TreePMap<String, ClearState.Unreadable> found = follows ? last.clear.unreadable : TreePMap.empty();
+        for (String name : follows ? stored.history().changedAfter(last.stored.revision()) : stored.properties().keySet()) {
+            Property property = stored.find(name);
+            found = property != null && decrypted.find(name) == null && !InternalNames.contain(name)
+                    ? found.plus(name, new ClearState.Unreadable(property.revision(), last.clear.findShown(name)))
+                    : found.minus(name);
+        }
+        return found;
     }
 
     private PublishedState after(Newest last, PublishedState stored) {

@@ -65,17 +65,17 @@ public final class SeenState implements ApplicationState {
 
     @Override
     public NavigableMap<String, Property> properties() {
-        return tried == null ? committed.table().properties() : tried.properties();
+        return tried == null ? committed.shown() : tried.properties();
     }
 
     @Override
     public @Nullable Property find(String name) {
-        return tried == null ? committed.find(name) : tried.find(name);
+        return tried == null ? committed.findShown(name) : tried.find(name);
     }
 
     /** Whether the application sees a value of {@code name} that is not stored. */
     public boolean isTried(String name) {
         Property shown = find(name);
-        return shown != null && !shown.equals(committed.find(name));
+        return shown != null && !shown.equals(committed.findShown(name));
     }
 }

@@ -70,7 +70,7 @@ public final class TrialOverlay {
             changes++;
         }
         // Each state of a trial has the same properties for its values, so that live values are not read again.
-        HypotheticalState untried = new HypotheticalState(InternalNames.persistent(stored.table().properties()), revision);
+        HypotheticalState untried = new HypotheticalState(stored.shown(), revision);
         return new SeenState(stored, tried.isEmpty() ? null : untried.after(tried), changes);
     }
 

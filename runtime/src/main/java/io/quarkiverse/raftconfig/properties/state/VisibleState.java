@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -17,6 +20,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionCompacted;
+import io.quarkiverse.raftconfig.properties.name.Name;
 
 /**
  * A state for clients: properties, plans, proposals and their history, without {@link InternalNames}. Secrets are as they are
@@ -62,6 +66,12 @@ public sealed class VisibleState permits ClearState {
             table = cached;
         }
         return cached;
+    }
+
+    /** The profiles for which it has properties. */
+    public SortedSet<String> profiles() {
+        return table().below("%").properties().keySet().stream().flatMap(name -> Stream.ofNullable(Name.of(name).profile()))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** @param revision at most that of this state */

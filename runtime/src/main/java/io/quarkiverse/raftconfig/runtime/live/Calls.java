@@ -65,6 +65,10 @@ final class Calls {
         isDestroyed = true;
     }
 
+    boolean isDestroyed() {
+        return isDestroyed;
+    }
+
     void markCounted() {
         areCounted = true;
     }

@@ -50,6 +50,7 @@ public final class ConfigContext implements InjectableContext {
     private final Replaced replaced = new Replaced();
     private final StayingBeans staying = new StayingBeans();
     private final LastingCode lastingCode = new LastingCode(this);
+    private final LastingCreations lastingCreations = new LastingCreations();
     private final Map<Contextual<?>, Lock> firstCreations = new ConcurrentHashMap<>();
     /** How many threads run a round. Usually none does, and a call does not need {@link #OF_THREAD}. */
     private final AtomicInteger rounds = new AtomicInteger();
@@ -85,6 +86,11 @@ public final class ConfigContext implements InjectableContext {
     /** @param packages of the application's own classes. {@code keptBy} names those rather than a library */
     public void setApplicationPackages(Set<String> packages) {
         lastingCode.setApplicationPackages(packages);
+    }
+
+    /** See {@link LastingCode#holdFromTheStart}. */
+    public void holdFromTheStart(Map<String, List<String>> prefixesByPlace) {
+        lastingCode.holdFromTheStart(prefixesByPlace);
     }
 
     /** Called while {@code bean} is created. SmallRye Config lists names from a cache, so only the build can find that out. */
@@ -139,10 +145,37 @@ public final class ConfigContext implements InjectableContext {
         }
         Round round = round();
         Slot slot = round == null ? slots.get(bean) : round.slotOf((InjectableBean<?>) bean);
+        LiveConfig complete = config;
+        if (slot != null && slot.used() != null && complete != null && slot.used().hasTriedValues(complete.state())
+                && wouldBeKept(slot.used())) {
+            slot = untried(slot.used(), complete);
+        }
         if (slot != null && lastingCode.isRunning() && slot.used() != null) {
             lastingCode.called(slot.used());
         }
         return slot == null ? null : (T) slot.handOut();
+    }
+
+    /** A cached method keeps only what counts as a copy. Its calls of a REST client, for instance, are part of the trial. */
+    private boolean wouldBeKept(Creation called) {
+        return (called.canBeCopied() && lastingCode.isOnThisThread()) || lastingCreations.isOnStack(Arc.container(), this);
+    }
+
+    /** An instance with the stored values. It is destroyed like one that was replaced. */
+    private Slot untried(Creation tried, LiveConfig from) {
+        Slot slot = tried.untried;
+        if (slot == null || slot.used() == null || slot.used().calls.isDestroyed()
+                || slot.used().differsIn(from.state().get().committed().seen())) {
+            Round round = Round.ofUntriedInstance(tried.bean, slots, from);
+            slot = Objects.requireNonNull(run(round).get(tried.bean));
+            round.created().forEach(replaced::add);
+            tried.untried = slot;
+            updateSoon();
+        }
+        if (slot.used() == null) {
+            throw slot.missing();
+        }
+        return slot;
     }
 
     @Override
@@ -202,13 +235,18 @@ public final class ConfigContext implements InjectableContext {
     }
 
     private Map<Contextual<?>, Slot> run(Round round) {
+        Round outer = OF_THREAD.get();
         OF_THREAD.set(round);
         rounds.incrementAndGet();
         try {
             return round.run();
         } finally {
             rounds.decrementAndGet();
-            OF_THREAD.remove();
+            if (outer == null) {
+                OF_THREAD.remove();
+            } else {
+                OF_THREAD.set(outer);
+            }
         }
     }
 

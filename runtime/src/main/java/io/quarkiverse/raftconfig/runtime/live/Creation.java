@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.context.spi.CreationalContext;
@@ -37,6 +38,10 @@ final class Creation {
     private volatile long order;
     /** For a mapping, by the name of a method, the prefix of the names that it returns. */
     volatile Map<String, String> prefixes = Map.of();
+    /** Whether it was made during a trial. */
+    private volatile boolean isOfTrial;
+    /** While it has tried values, an instance with the stored ones, for code whose results last. */
+    volatile @Nullable Slot untried;
     /** Set if the application has asked for a new instance. */
     volatile boolean isDiscarded;
     /** While a bean has an instance only because of a tried or temporary value, the creation that had failed before. */
@@ -53,6 +58,7 @@ final class Creation {
 
     /** @param state null if the configuration is not complete yet */
     void run(@Nullable SeenState state) {
+        isOfTrial = state != null && state.hasTrial();
         try {
             instance = inputs == null || state == null ? bean.create(dependents)
                     : inputs.record(state, () -> {
@@ -72,6 +78,27 @@ final class Creation {
         if (failedBefore != null && (state == null || inputs == null || !inputs.areTemporaryIn(state))) {
             failedBefore = null;
         }
+    }
+
+    /** Whether it has a value of a trial that is not stored {@code now}. The trial may have ended a moment ago. */
+    boolean hasTriedValues(Supplier<SeenState> now) {
+        if (!isOfTrial) {
+            return false;
+        }
+        SeenState state = now.get();
+        boolean differs = differsIn(state.committed().seen());
+        isOfTrial = differs || state.hasTrial();
+        return differs;
+    }
+
+    /** Whether it, or an instance that it was made from, would read other values in {@code state}. */
+    boolean differsIn(SeenState state) {
+        return allInputs().stream().anyMatch(it -> it.differIn(state));
+    }
+
+    /** Whether lasting code that calls it holds its names. A REST client returns data of another service, and not values. */
+    boolean canBeCopied() {
+        return isMadeLive && !isRestClient(bean);
     }
 
     /** Null while it runs, and if it has failed. */

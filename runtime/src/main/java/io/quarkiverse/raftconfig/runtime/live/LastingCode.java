@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.source.Inputs;
 import io.quarkiverse.raftconfig.runtime.uses.Copy;
 import io.quarkus.arc.ClientProxy;
@@ -29,8 +30,9 @@ import io.quarkus.runtime.Application;
  * Watches code whose results last until a restart: the start of the application, and the code with {@link MayCopy}. Such code
  * may keep what it gets from a live mapping or bean, so each of its calls becomes a {@link Copy}. Thread-safe.
  * <p>
- * The build knows which code that is, which classes belong to the application, and which names each method of a mapping
- * returns. The call stack only shows what ArC does not pass on: the method of a proxy that was called, and its caller.
+ * The build knows which code that is, and which methods of mappings it calls directly. These names are held from the start, on
+ * all instances alike. Other calls count when they happen, such as those in lambdas. The call stack only shows what ArC does
+ * not pass on: the method of a proxy that was called, and its caller.
  */
 final class LastingCode {
     private static final ThreadLocal<@Nullable Copier> OF_THREAD = new ThreadLocal<>();
@@ -40,6 +42,7 @@ final class LastingCode {
     private final AtomicInteger copiers = new AtomicInteger(1);
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private volatile Set<String> applicationPackages = Set.of();
+    private volatile Map<String, List<String>> knownCalls = Map.of();
     private volatile boolean isStarting = true;
     /** Null before the first observer of the start: until then, the application has no threads of its own. */
     private volatile @Nullable Thread starter;
@@ -73,7 +76,9 @@ final class LastingCode {
         config.reads().onRead(name -> {
             String place = lookedUp.containsKey(name) ? lookedUp.get(name) : allReads && isRunning() ? place() : null;
             if (place != null && !config.readers().hasCopyByRead(name) && !isCreatingProxy()) {
-                config.readers().addRead(name, copy(place, name::equals, config.state().get().hypothetical(), config));
+                SeenState now = config.state().get();
+                SeenState seen = now.hasTrial() && config.source().runsLastingCode() ? now.committed().seen() : now;
+                config.readers().addRead(name, copy(place, name::equals, seen.hypothetical(), config));
             }
         });
     }
@@ -82,9 +87,19 @@ final class LastingCode {
         applicationPackages = packages;
     }
 
+    /** @param prefixesByPlace for code that may not have run yet, the names that the called methods of mappings return */
+    void holdFromTheStart(Map<String, List<String>> prefixesByPlace) {
+        knownCalls = prefixesByPlace;
+    }
+
     /** Hands over the calls so far, and from now on each new one. */
     void begin(LiveConfig config) {
         begunWith = config;
+        HypotheticalState atStart = config.held().atStart();
+        knownCalls.forEach((place, prefixes) -> config.readers().addCall(new Copy(place,
+                name -> prefixes.stream().anyMatch(prefix -> Name.isBelow(prefix, name))
+                        && config.schema().declarationsOf(name).stream().anyMatch(Declaration::mapped),
+                atStart, atStart, true)));
         calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, config)));
     }
 
@@ -152,10 +167,13 @@ final class LastingCode {
         return copiers.get() > 0;
     }
 
+    boolean isOnThisThread() {
+        return isRunning() && place() != null;
+    }
+
     /** This thread is about to call the instance of {@code used}. */
     void called(Creation used) {
-        // What a REST client returns is data of another service, and not a value of a property.
-        String place = used.isMadeLive && !Creation.isRestClient(used.bean) ? place() : null;
+        String place = used.canBeCopied() ? place() : null;
         if (place == null) {
             return;
         }
@@ -234,7 +252,7 @@ final class LastingCode {
 
     private static Stream<Creation> madeFrom(Creation creation) {
         return Stream.concat(Stream.of(creation), creation.dependencies()
-                .filter(it -> it.isMadeLive && !Creation.isRestClient(it.bean)).flatMap(LastingCode::madeFrom));
+                .filter(Creation::canBeCopied).flatMap(LastingCode::madeFrom));
     }
 
     private Copy copy(String place, Predicate<String> names, HypotheticalState seen, LiveConfig config) {

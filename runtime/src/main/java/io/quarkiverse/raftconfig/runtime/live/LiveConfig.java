@@ -46,9 +46,10 @@ public record LiveConfig(RaftConfigSource source, Supplier<SeenState> state, Liv
         return names == null ? null : values.configWith(names, null);
     }
 
-    /** A creation sees the held values, but the names of the newest state. Null if these are right for it. */
+    /** A creation may see held or untried values, but the names of the newest state. Null if these are right for it. */
     private @Nullable Set<String> heldNames(Creation creation) {
-        return creation.isMadeLive && creation.inputs != null && held.in(state.get()) instanceof HypotheticalState
+        SeenState now = state.get();
+        return creation.inputs != null && (now.hasTrial() || (creation.isMadeLive && held.in(now) instanceof HypotheticalState))
                 ? held.namesIn(creation.inputs.state())
                 : null;
     }

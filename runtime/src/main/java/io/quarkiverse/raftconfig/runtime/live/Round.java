@@ -73,6 +73,14 @@ final class Round {
         return new Round(before, config, config == null ? null : config.newest(), bean);
     }
 
+    /** Creates {@code bean}, and what it calls, with the stored values instead of those of a trial. Nothing is published. */
+    static Round ofUntriedInstance(InjectableBean<?> bean, Map<Contextual<?>, Slot> published, LiveConfig config) {
+        Map<Contextual<?>, Slot> untried = new HashMap<>(published);
+        untried.remove(bean);
+        untried.values().removeIf(it -> it.used() != null && it.used().hasTriedValues(config.state()));
+        return new Round(untried, config, config.newest().committed().seen(), bean);
+    }
+
     /**
      * @return the slots of the beans that it has looked at
      * @throws CancellationException if it was given up

@@ -45,10 +45,10 @@ public record GivenNames(SortedSet<String> names) {
         return new GivenNames(names);
     }
 
-    /** Whether a profile that is not active has {@code members}. */
-    public boolean haveMembersOfOtherProfile() {
+    /** Whether a profile that is not active has {@code setting}. */
+    public boolean areForOtherProfile(String setting) {
         return names.stream().filter(name -> Name.of(name).profile() != null)
-                .anyMatch(name -> withoutIndex(Name.of(name).withoutProfile()).equals(PREFIX + "members"));
+                .anyMatch(name -> withoutIndex(Name.of(name).withoutProfile()).equals(PREFIX + setting));
     }
 
     /** The names that are not settings, neither at run time nor at build time, each with the nearest setting. */

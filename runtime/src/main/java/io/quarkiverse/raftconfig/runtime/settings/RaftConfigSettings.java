@@ -147,6 +147,9 @@ public interface RaftConfigSettings {
     /** Encryption of secret values. */
     Secrets secrets();
 
+    /** How other applications check a write. */
+    Checks checks();
+
     /** Limits for callers. They are checked before anything is replicated. */
     Limits limits();
 
@@ -434,6 +437,31 @@ public interface RaftConfigSettings {
         /** Earlier values of `secrets.key`, the newest first. Values that were encrypted with them stay readable. */
         @ConfigDocDefault("none")
         Optional<List<String>> previousKeys();
+    }
+
+    interface Checks {
+        /**
+         * How long a write of `%orders.x` waits for the answer of `orders`. Other writes wait for one second. After a member
+         * has started or has lost another member, a write also waits up to this long for followers to connect. It always keeps
+         * a part of its own timeout for the commit.
+         */
+        @WithDefault("3s")
+        Duration timeout();
+
+        /**
+         * What happens to a write that an application has not checked, because it is down or too slow. `accept`: it is stored.
+         * `reject`: it fails with 503. A request to a member can override this with the parameter `unchecked`. Set the same on
+         * all members.
+         */
+        @WithDefault("accept")
+        Unchecked unchecked();
+
+        enum Unchecked {
+            /** The write is stored. */
+            ACCEPT,
+            /** The write fails. */
+            REJECT
+        }
     }
 
     interface Limits {

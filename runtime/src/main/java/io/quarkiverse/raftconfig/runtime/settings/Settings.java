@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +86,11 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
         return found;
     }
 
+    /** The profiles whose stored properties the application reads, if these are {@code active}. The first one wins. */
+    public List<String> profiles(List<String> active) {
+        return Stream.concat(mapping.application().stream(), active.stream()).distinct().toList();
+    }
+
     public Keyring keyring() {
         return new Keyring(mapping.secrets().key().map(SharedSecret::of).orElse(null),
                 mapping.secrets().previousKeys().orElse(List.of()).stream().map(SharedSecret::of).toList());
@@ -95,7 +101,8 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
         return new WriteLimits(limits.nameSize(), (int) limits.valueSize().asLongValue(),
                 new StoreLimits(limits.properties(), limits.stateSize().asLongValue()), limits.transactionOperations(),
                 (int) limits.transactionSize().asLongValue(), (int) limits.importSize().asLongValue(),
-                mapping.idempotency().age().toMillis());
+                mapping.idempotency().age().toMillis(),
+                mapping.checks().unchecked() == RaftConfigSettings.Checks.Unchecked.REJECT);
     }
 
     public NodeSettings node() {
@@ -105,7 +112,8 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
                 defaults.inFlightBytesMax(), defaults.logBytesMax());
         return new NodeSettings(raft, members, mapping.snapshot().entries(), mapping.snapshot().size().asLongValue(),
                 mapping.limits().inFlight(), mapping.idempotency().keys(), mapping.idempotency().age().toMillis(),
-                history(), writeLimits().store(), membership(), NodeSettings.SNAPSHOT_CHUNK_BYTES);
+                history(), writeLimits().store(), membership(), NodeSettings.SNAPSHOT_CHUNK_BYTES,
+                mapping.checks().timeout().toMillis());
     }
 
     /** The history may use as much memory as the current values. */

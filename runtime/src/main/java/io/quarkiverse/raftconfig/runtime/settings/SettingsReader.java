@@ -350,6 +350,7 @@ public final class SettingsReader {
                     + text(electionTimeout) + "), otherwise followers start elections although the leader works. A tenth of it "
                     + "is a good value");
         }
+        range("checks.timeout", settings.checks().timeout(), Duration.ofSeconds(1), Duration.ofMinutes(1));
         range("startup.timeout", settings.startup().timeout(), Duration.ofMillis(1), DAY);
         range("shutdown.timeout", settings.shutdown().timeout(), Duration.ofMillis(1), HOUR);
         range("shutdown.majority-timeout", settings.shutdown().majorityTimeout(), Duration.ZERO, HOUR);

@@ -17,11 +17,15 @@ final class CachedValue<T> implements LiveValue<T> {
     private final RaftConfigSource source;
     private final Supplier<T> reader;
 
-    private volatile T value;
+    private volatile Read<T> read;
     private volatile @Nullable RejectedValues rejection;
-    /** The read that has returned {@link #value}. */
+    /** The read that has returned the value. */
     private volatile Reading used;
     private Reading reading;
+
+    /** @param isTried whether it may be made from a tried value */
+    private record Read<T>(T value, boolean isTried) {
+    }
 
     /**
      * Reads it for the first time.
@@ -37,14 +41,15 @@ final class CachedValue<T> implements LiveValue<T> {
         this.source = source;
         this.reader = reader;
         this.reading = new Reading(state);
-        this.value = source.read(reading, reader);
+        this.read = new Read<>(source.read(reading, reader), state.hasTrial());
         this.used = reading;
     }
 
     @Override
     public T get() {
         // A bean that is being created gets the value of its state, and depends on it.
-        return source.isRecording() ? reader.get() : value;
+        Read<T> last = read;
+        return source.isRecording() || (last.isTried && source.runsLastingCode()) ? reader.get() : last.value;
     }
 
     boolean hasRead(String name) {
@@ -69,7 +74,8 @@ final class CachedValue<T> implements LiveValue<T> {
         }
         reading = new Reading(state);
         try {
-            value = source.read(reading, reader);
+            T value = source.read(reading, reader);
+            read = new Read<>(value, state.hasTrial() && !reading.changed(state.committed().seen()).isEmpty());
             used = reading;
             rejection = null;
         } catch (Throwable e) {

@@ -112,7 +112,7 @@ public final class Inputs {
     public boolean areTemporaryIn(SeenState state) {
         return values.keySet().stream().anyMatch(name -> {
             PlannedChange planned = state.committed().planOf(name);
-            return !Objects.equals(state.find(name), state.committed().find(name))
+            return !Objects.equals(state.find(name), state.committed().seen().find(name))
                     || (planned != null && planned.kind() == PlannedChange.Kind.END);
         });
     }

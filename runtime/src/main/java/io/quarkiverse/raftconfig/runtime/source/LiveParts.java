@@ -9,8 +9,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.PropertyChange;
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -20,15 +22,18 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
  */
 public final class LiveParts implements ConfigClient.LiveApplication {
     private final Supplier<SeenState> state;
+    private final List<String> profiles;
     private final Executor notifier;
     private final List<LivePart> parts;
 
     /**
      * @param state that the application sees
+     * @param profiles whose stored properties it reads
      * @param parts in the order in which they get a change
      */
-    public LiveParts(Supplier<SeenState> state, Executor notifier, LivePart... parts) {
+    public LiveParts(Supplier<SeenState> state, List<String> profiles, Executor notifier, LivePart... parts) {
         this.state = state;
+        this.profiles = profiles;
         this.notifier = notifier;
         this.parts = new CopyOnWriteArrayList<>(parts);
     }
@@ -54,9 +59,29 @@ public final class LiveParts implements ConfigClient.LiveApplication {
     public CompletableFuture<List<RejectedValues>> catchUpWith(long revision) {
         return catchUp().thenApply(updated -> {
             List<RejectedValues> rejections = rejections();
-            Collection<String> names = rejections.isEmpty() ? List.of() : changedBy(revision);
-            return rejections.stream().flatMap(it -> Stream.ofNullable(it.among(names))).toList();
+            List<String> written = rejections.isEmpty() ? List.of()
+                    : changedBy(revision).stream().filter(this::isRead).toList();
+            return rejections.stream().flatMap(it -> Stream.ofNullable(withCauses(it, written))).toList();
         });
+    }
+
+    /**
+     * Null unless the place has rejected one of the {@code written} names. An earlier write may be the cause.
+     * So the other names that it rejects come after these.
+     */
+    private @Nullable RejectedValues withCauses(RejectedValues place, List<String> written) {
+        RejectedValues ofWrite = place.among(written);
+        if (ofWrite == null) {
+            return null;
+        }
+        Stream<String> others = state.get().properties().keySet().stream()
+                .filter(name -> isRead(name) && place.names().contains(Name.of(name).withoutProfile()));
+        return new RejectedValues(ofWrite.place(), ofWrite.reason(),
+                Stream.concat(ofWrite.names().stream(), others).distinct().toList());
+    }
+
+    private boolean isRead(String name) {
+        return Name.of(name).isReadWith(profiles);
     }
 
     /** All stored names, if the history does not have that revision. */
@@ -67,8 +92,7 @@ public final class LiveParts implements ConfigClient.LiveApplication {
         } else if (!committed.reaches(revision - 1)) {
             return committed.table().properties().keySet();
         }
-        return committed.revisionsAfter(revision - 1).stream().limit(1).flatMap(it -> it.changes().stream())
-                .map(PropertyChange::name).toList();
+        return committed.changedBy(revision);
     }
 
     @Override

@@ -136,6 +136,20 @@ public final class OwnProperties {
                         .findFirst().orElse(null);
     }
 
+    /** The shared properties of {@code state} that the own property called {@code name} hides. */
+    public List<Property> hiddenBy(String name, ApplicationState state) {
+        String plain = Name.of(name).withoutProfile();
+        String root = Name.of(plain).root();
+        return activePrefixes.stream().map(it -> it + root)
+                .flatMap(whole -> Stream.concat(Stream.ofNullable(state.find(whole)),
+                        state.properties().subMap(whole + "[", whole + "[" + Character.MAX_VALUE).values().stream()))
+                .filter(shared -> {
+                    Property inFront = inFrontOf(shared.name(), state);
+                    return inFront != null ? inFront.name().equals(name)
+                            : Name.of(shared.name()).withoutProfile().equals(plain);
+                }).toList();
+    }
+
     /** Whether {@code name} is an own property whose write can hide or reveal shared elements of a list. */
     public boolean isElement(String name) {
         return name.startsWith(prefix) && !Name.of(name).listsAround().isEmpty();

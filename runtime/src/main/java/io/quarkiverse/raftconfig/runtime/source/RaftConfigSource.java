@@ -4,11 +4,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -68,6 +70,7 @@ public final class RaftConfigSource implements ConfigSource {
     private volatile BothForms bothForms = new BothForms(NOTHING.version(), Set.of());
     /** How the names were read that the configuration has cached. */
     private volatile @Nullable Reading namesRead;
+    private volatile BooleanSupplier isLastingCode = () -> false;
 
     /** For an application without a name. */
     public RaftConfigSource(Supplier<SeenState> state, Predicate<String> protectedNames,
@@ -108,9 +111,16 @@ public final class RaftConfigSource implements ConfigSource {
     public @Nullable String getValue(String propertyName) {
         Reading reading = READING.get();
         if (reading != null) {
-            return visible(reading.find(propertyName), reading.state());
+            String value = visible(reading.find(propertyName), reading.state());
+            // The trial may have ended since the reading began.
+            boolean mayBeTried = reading.isOfApplication() && reading.state() instanceof SeenState begun
+                    && (begun.hasTrial() || state.get().hasTrial());
+            return mayBeTried ? unlessOnlyTried(propertyName, value, state.get()) : value;
         }
         SeenState now = state.get();
+        if (now.hasTrial()) {
+            return unlessOnlyTried(propertyName, valueIn(now, propertyName), now);
+        }
         Index index = newestIndex;
         if (index.state == now) {
             return index.values.get(propertyName);
@@ -119,6 +129,22 @@ public final class RaftConfigSource implements ConfigSource {
             background.execute(this::index);
         }
         return visible(now.find(propertyName), now);
+    }
+
+    /** Returns the stored value in place of a tried one, if this thread would keep it after the trial. */
+    private @Nullable String unlessOnlyTried(String name, @Nullable String value, SeenState now) {
+        String stored = valueIn(now.committed().seen(), name);
+        return !Objects.equals(value, stored) && runsLastingCode() ? stored : value;
+    }
+
+    /** @param lastingCode whether the result of the code on the calling thread lasts until a restart. It may be slow */
+    public void hideTrialsFrom(BooleanSupplier lastingCode) {
+        isLastingCode = lastingCode;
+    }
+
+    /** Whether this thread must get no tried values. Only call it if there are any. */
+    public boolean runsLastingCode() {
+        return isLastingCode.getAsBoolean();
     }
 
     /** What a lookup of {@code name} returns in {@code state}. */
@@ -180,6 +206,11 @@ public final class RaftConfigSource implements ConfigSource {
         Property property = now.find(name);
         Property winner = property == null ? null : inFrontOf(property, now);
         return winner == null ? null : winner.name();
+    }
+
+    /** Whether the application can see the property called {@code name} in {@code state}. Another profile may still win. */
+    public boolean shows(ApplicationState state, String name) {
+        return valueIn(state, name) != null;
     }
 
     /** Whether the application tries another value of the property called {@code name} now. */
@@ -346,6 +377,10 @@ public final class RaftConfigSource implements ConfigSource {
     private boolean mayMissNames() {
         Reading reading = READING.get();
         Reading names = namesRead;
+        if (reading == null && state.get().hasTrial() && runsLastingCode()) {
+            // The last value of an element may be a tried one.
+            return false;
+        }
         return reading == null || (reading.findsAllNames() && names != null && reading.isEarlierThan(names));
     }
 

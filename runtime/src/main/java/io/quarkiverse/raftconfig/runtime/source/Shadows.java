@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ import io.smallrye.config.SmallRyeConfig;
  * Thread-safe.
  */
 public final class Shadows {
+    private static final int REMAINING_MAX = 20;
+
     private final SmallRyeConfig config;
     private final RaftConfigSource source;
     private final LogLevels levels;
@@ -140,6 +143,50 @@ public final class Shadows {
         }
         Winner element = highestElement(list);
         return element != null && element.ordinal >= whole.ordinal ? winner : whole;
+    }
+
+    /**
+     * The elements of a list or map that the application gets from a lower source in {@code state}, although the store has
+     * other elements or has lost these. SmallRye Config merges the elements of all sources.
+     *
+     * @param written the stored name of an element that was put or removed. For other names the result is empty
+     */
+    public List<String> remainingIn(Supplier<HypotheticalState> state, String written) {
+        String plain = Name.of(written).withoutProfile();
+        List<String> lists = Name.of(plain).listsAround();
+        if (lists.isEmpty() && !source.forms().isElement(plain)) {
+            return List.of();
+        }
+        HypotheticalState after = state.get();
+        String profile = written.substring(0, written.length() - plain.length());
+        return source.showing(after, () -> {
+            if (lists.isEmpty()) {
+                return after.find(written) == null && isOfLowerSource(plain) ? List.of(plain) : List.of();
+            }
+            String list = lists.get(0);
+            return winner(list).isReplicated() ? List.<String> of()
+                    : config.getIndexedProperties(list).stream()
+                            .filter(name -> !hasElement(after, profile + element(name)) && isOfLowerSource(name))
+                            .map(Shadows::element).distinct().limit(REMAINING_MAX).toList();
+        });
+    }
+
+    /** {@code a[1]} for {@code a[1].b}. */
+    private static String element(String name) {
+        List<Name.Segment> indexes = Name.of(name).indexes();
+        return indexes.isEmpty() ? name : indexes.get(0).upToHere();
+    }
+
+    private static boolean hasElement(HypotheticalState state, String element) {
+        String next = state.properties().ceilingKey(element);
+        return next != null && next.startsWith(element);
+    }
+
+    private boolean isOfLowerSource(String plainName) {
+        Winner winner = winner(plainName);
+        // The default value in a mapping is not an element.
+        return winner.source != null && !winner.isReplicated() && winner.ordinal <= ordinal()
+                && winner.ordinal > Integer.MIN_VALUE;
     }
 
     private @Nullable Winner highestElement(String list) {

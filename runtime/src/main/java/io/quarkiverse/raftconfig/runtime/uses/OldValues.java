@@ -89,11 +89,11 @@ public final class OldValues {
         last = state.get();
     }
 
-    /** Called after each change. A bean that has appeared since the last call was created with the previous state. */
+    /** Called after each change. A bean that is new since the last call has the values that were stored before this change. */
     public synchronized void changed(SeenState now) {
         SeenState before = last;
         if (before != null && !missing.isEmpty()) {
-            noteCreated(before::hypothetical);
+            noteCreated(before.committed().seen()::hypothetical);
             last = missing.isEmpty() ? null : now;
         }
     }
@@ -102,7 +102,7 @@ public final class OldValues {
     private synchronized void noteCreatedSinceLastChange() {
         SeenState before = last;
         if (before != null) {
-            noteCreated(before::hypothetical);
+            noteCreated(before.committed().seen()::hypothetical);
         }
     }
 

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -45,6 +47,8 @@ public final class Readers {
     private final List<Copy> copiesByCall = new CopyOnWriteArrayList<>();
     /** Made by reading the configuration, by the name that was read. */
     private final Map<String, Copy> copiesByRead = new ConcurrentHashMap<>();
+    private volatile Runnable onLateCopy = () -> {
+    };
 
     /**
      * @param stateAtStart that the application has read first
@@ -221,11 +225,43 @@ public final class Readers {
 
     public void addCall(Copy copy) {
         copiesByCall.add(copy);
+        added(copy);
+    }
+
+    private void added(Copy copy) {
+        if (!copy.isOfStart()) {
+            onLateCopy.run();
+        }
+    }
+
+    /** @param listener called when {@link #heldOnlyHere} may have changed. It must not block */
+    public void onLateCopy(Runnable listener) {
+        onLateCopy = listener;
+    }
+
+    /** By name, a place that holds it on this instance, but perhaps not on others. A list or map stands for its elements. */
+    public SortedMap<String, String> heldOnlyHere() {
+        SortedMap<String, String> held = new TreeMap<>();
+        if (!holdsNames || copies().allMatch(Copy::isOfStart)) {
+            return held;
+        }
+        Stream.concat(schema.declarations().stream().map(Declaration::name), copiesByRead.keySet().stream()).distinct()
+                .forEach(name -> {
+                    List<Reader> found = of(name);
+                    for (Reader reader : found) {
+                        if (reader instanceof Copying copying && found.stream().noneMatch(Reader::keepsValueEverywhere)) {
+                            held.putIfAbsent(Schema.withoutWildcards(name), copying.copy().place());
+                        }
+                    }
+                });
+        return held;
     }
 
     /** Only the first read of a name counts. It is ignored as long as nothing else gets new values of that name. */
     public void addRead(String name, Copy copy) {
-        copiesByRead.putIfAbsent(name, copy);
+        if (copiesByRead.putIfAbsent(name, copy) == null) {
+            added(copy);
+        }
     }
 
     public boolean hasCopyByRead(String name) {

@@ -30,8 +30,9 @@ public record Usages(Schema schema, PropertyUses uses, OldValues oldValues, Shad
     public Usage of(String name, Supplier<HypotheticalState> stored, Shadows.@Nullable Winner winner) {
         List<String> keptBy = uses.isOfInactiveProfile(name) ? List.of()
                 : List.copyOf(oldValues.places(Name.of(name).withoutProfile(), stored));
+        List<String> remaining = uses.isOfInactiveProfile(name) ? List.of() : shadows.remainingIn(stored, name);
         return of(name, keptBy, winner == null || winner.source() == null || winner.is(name) ? null
-                : new Usage.Shadow(winner.name(), winner.source(), winner.ordinal()));
+                : new Usage.Shadow(winner.name(), winner.source(), winner.ordinal())).withRemaining(remaining);
     }
 
     private Usage of(String name, List<String> keptBy, Usage.@Nullable Shadow shadow) {

@@ -169,8 +169,8 @@ public final class ConfigClient {
     }
 
     /** As {@link StoredSecrets#encrypt}. */
-    public Uni<StoredSecrets.Done> encryptStoredSecrets(String by, Duration timeout) {
-        return uni(() -> new StoredSecrets(calls, validator.encryption()).encrypt(by, timeout));
+    public Uni<StoredSecrets.Done> encryptStoredSecrets(String by, boolean acceptsUnreadable, Duration timeout) {
+        return uni(() -> new StoredSecrets(calls, validator, acceptsUnreadable).encrypt(by, timeout));
     }
 
     /** The cluster of this node; empty until it belongs to one. On a follower it changes if the cluster is replaced. */

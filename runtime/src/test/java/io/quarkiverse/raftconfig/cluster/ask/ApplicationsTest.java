@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -18,8 +19,10 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -37,7 +40,7 @@ class ApplicationsTest implements Followers {
         sent.add(message);
         return CompletableFuture.completedFuture(List.of());
     };
-    private final Applications applications = new Applications(others, others, () -> this, new SimLoop(time));
+    private final Applications applications = new Applications(others, others, () -> this, new SimLoop(time), 3_000);
     /** The builds that follow, and the names that each one rejects, whatever it is asked. */
     private final SortedMap<Build, List<String>> rejected = new TreeMap<>();
     private final List<Build> asked = new ArrayList<>();
@@ -59,6 +62,113 @@ class ApplicationsTest implements Followers {
         // and the next one does not ask
         assertThat(beginCheck(List.of(new Change("limit", "6", Expectation.none())))).isCompleted();
         assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void aWriteOfOwnNamesWaitsLongerAndKeepsTimeToCommit() {
+        rejects("orders");
+        answers = false;
+
+        assertDoneAfter(3_000, beginCheck("%orders.limit", 5_000));
+        assertDoneAfter(2_500, beginCheck("%orders.limit", 4_000));
+        assertDoneAfter(500, beginCheck("%orders.limit", 1_000));
+    }
+
+    @Test
+    void aMemberThatHasJustStartedWaitsForTheOwner() {
+        // given a member whose followers have not dialled again
+        applications.runs(new Shop());
+        applications.expectFollowers(CompletableFuture.completedFuture(Set.of("orders")));
+
+        // when the owner connects while a write waits, then it checks the write
+        CompletableFuture<Verdicts> write = beginCheck("%orders.limit", 5_000);
+        time.passMillis(2_000);
+        assertThat(write).isNotDone();
+        rejects("orders", "%orders.limit");
+        time.passMillis(100);
+        assertThat(write).isCompletedWithValueMatching(it -> !it.violations().isEmpty());
+        rejected.clear();
+
+        // and an application that does not come is waited for only that long after the start
+        assertDoneAfter(900, beginCheck("%billing.limit", 5_000));
+        assertThat(beginCheck("%billing.limit", 5_000)).isCompleted();
+    }
+
+    @Test
+    void aSharedWriteWaitsOnlyJustAfterTheStart() {
+        applications.runs(new Shop());
+        applications.expectFollowers(CompletableFuture.completedFuture(Set.of("orders", "prod", "shop")));
+
+        // when a write has no time to wait, then it names who is expected
+        assertDoneAfter(500, beginCheck("limit", 1_000));
+
+        // otherwise it waits, because any follower may read the name
+        CompletableFuture<Verdicts> write = beginCheck("limit", 5_000);
+        time.passMillis(2_400);
+        assertThat(write).isNotDone();
+        time.passMillis(200);
+        assertThat(write).isCompleted();
+        assertAcceptedWithout(check("limit"));
+    }
+
+    @Test
+    void theFollowersOfALostMemberAreWaitedFor() {
+        // given an application that follows another member
+        NodeId member = new NodeId("n2");
+        applications.runs(new Shop());
+        applications.connected(Set.of(member));
+        applications.announced(member, new Frame.Builds(List.of(new Build("orders", "1"))));
+
+        // when that member is lost, then only the writes of this application wait
+        applications.connected(Set.of());
+        assertThat(beginCheck("%billing.limit", 5_000)).isCompleted();
+        assertDoneAfter(3_000, beginCheck("%orders.limit", 5_000));
+    }
+
+    @Test
+    void theCaveatsOfAllInstancesOfABuildAreCombined() {
+        // given two instances of one build, on different members
+        NodeId member = new NodeId("n2");
+        Build shop = new Shop().build();
+        applications.reportCaveats(new Caveats(new TreeMap<>(), new TreeSet<>(Set.of(1, 2))));
+        applications.runs(new Shop());
+        applications.announced(member, new Frame.Builds(List.of(shop),
+                new TreeMap<>(Map.of(shop, new Caveats(new TreeMap<>(Map.of("tags", "Board")), new TreeSet<>(Set.of(2)))))));
+
+        // then what one holds is held, and only the keys of both count
+        assertThat(applications.caveats()).hasEntrySatisfying(shop, caveats -> {
+            assertThat(caveats.placesThatHold("%shop.tags[1]")).containsExactly("Board");
+            assertThat(caveats.placesThatHold("tagline")).isEmpty();
+            assertThat(caveats.keys()).containsExactly(2);
+        });
+
+        // until that instance is gone
+        applications.connected(Set.of());
+        assertThat(applications.caveats()).hasEntrySatisfying(shop, caveats -> assertThat(caveats.held()).isEmpty());
+    }
+
+    @Test
+    void theStartOfAnotherApplicationLeavesNoOwnNameUnchecked() {
+        applications.runs(new Shop());
+        rejected.put(Build.UNKNOWN, List.of());
+
+        Verdicts verdicts = check("%shop.limit", "%orders.limit", "limit");
+
+        assertThat(verdicts.incompleteFor("%shop.limit")).isEmpty();
+        assertThat(verdicts.incompleteFor("%orders.limit")).containsExactly("orders");
+        assertThat(verdicts.incompleteFor("limit")).contains("unknown");
+    }
+
+    private void assertDoneAfter(long millis, CompletableFuture<Verdicts> write) {
+        time.passMillis(millis - 10);
+        assertThat(write).isNotDone();
+        time.passMillis(20);
+        assertThat(write).isCompletedWithValueMatching(it -> !it.unchecked().isEmpty());
+    }
+
+    private CompletableFuture<Verdicts> beginCheck(String name, long timeoutMillis) {
+        return applications.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, List.of(new Change(name, "5", Expectation.none()))),
+                false, false, timeoutMillis).toCompletableFuture();
     }
 
     @Test
@@ -156,7 +266,7 @@ class ApplicationsTest implements Followers {
         sent.clear();
 
         for (int i = 0; i < 3; i++) {
-            applications.announced(member, List.of(new Build("shop", "1"), Build.UNKNOWN));
+            applications.announced(member, new Frame.Builds(List.of(new Build("shop", "1"), Build.UNKNOWN)));
         }
 
         assertThat(sent).hasSize(1);

@@ -47,6 +47,36 @@ class FollowingRulesTest {
     }
 
     @Test
+    void dialsEverySecondHoweverLongTheStoreIsDown() {
+        // given a follower that has lost its source
+        follow(OURS);
+        step(new FollowInput.Closed(lastDialled));
+
+        // when nothing listens, then the delay does not grow
+        for (int i = 0; i < 50; i++) {
+            long before = lastDialled;
+            now += Timing.QUICK_REDIAL_MILLIS_MAX;
+            step(NOTHING);
+            assertThat(lastDialled).isGreaterThan(before);
+            step(new FollowInput.Unreachable(lastDialled));
+        }
+    }
+
+    @Test
+    void dialsEveryTwoSecondsHoweverLongTheStoreHasNoMajority() {
+        // given a follower that has lost its source
+        follow(OURS);
+        step(new FollowInput.Closed(lastDialled));
+
+        // when the members that it meets have no majority, then the delay does not grow
+        for (int i = 0; i < 50; i++) {
+            long before = now;
+            assertThat(meet(alive(OURS, 60_000)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
+            assertThat(now - before).isLessThan(2_100);
+        }
+    }
+
+    @Test
     void leavesASourceThatFollowsIt() {
         // given a follower
         follow(OURS);
@@ -89,7 +119,7 @@ class FollowingRulesTest {
         while (!meet(aged).close().isEmpty()) {
             assertThat(now - firstMet).isLessThan(Timing.START_MILLIS);
         }
-        assertThat(now - firstMet).isBetween(Timing.START_MILLIS, Timing.START_MILLIS + Timing.START_REDIAL_MILLIS_MAX + 20);
+        assertThat(now - firstMet).isBetween(Timing.START_MILLIS, Timing.START_MILLIS + Timing.QUICK_REDIAL_MILLIS_MAX + 20);
 
         // and when it has the state, then it knows its age, and goes on looking
         assertThat(step(received(lastDialled, wholeState())).close()).extracting(FollowEffects.Close::reason)

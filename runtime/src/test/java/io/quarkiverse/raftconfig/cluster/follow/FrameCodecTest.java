@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Description;
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
@@ -27,6 +28,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
@@ -103,6 +105,7 @@ class FrameCodecTest {
                 "00 02 0b 00000051 0000000000000008 00 " + "0000000000000000 ".repeat(6) + "00000000 00000000 "
                         + "00000001 00000001 61 00000002 6263 02");
         golden.putAll(goldenOfApplications());
+        golden.putAll(goldenOfSingleInstances());
         return golden;
     }
 
@@ -151,6 +154,32 @@ class FrameCodecTest {
                         + "0000000000000001 00000001 00000001 78 0000000000000001 00000001 00000001 6e "
                         + "00000001 00000001 62 00000002 6e6f 0000000000000001 "
                         + "00000001 00000001 62 00000002 6e6f 00000001 00000001 79 00000001 00000001 6e 00000001 33 ");
+        return golden;
+    }
+
+    private static Map<Frame, String> goldenOfSingleInstances() {
+        Build build = new Build("a", "bc");
+        Verdict verdict = new Verdict(true, new TreeMap<>(
+                Map.of("x", new Finding(Usage.UNUSED.withRemaining(List.of("y")), false, null, null, false, List.of()))));
+        Map<Frame, String> golden = new LinkedHashMap<>();
+        golden.put(
+                new Frame.Builds(List.of(build),
+                        new TreeMap<>(Map.of(build, new Caveats(new TreeMap<>(Map.of("x", "b")), new TreeSet<>(List.of(-1)))))),
+                "00 03 09 00000034 00000001 00000001 61 00000002 6263 "
+                        + "00000001 00000001 61 00000002 6263 00000001 00000001 78 00000001 62 00000001 ffffffff");
+        golden.put(
+                new Frame.Answer(8,
+                        new Reply.Awaited(3, 2, 1,
+                                List.of(new StuckPlace("n", "a", new FailedPlace("b", "no"), List.of("x"))))),
+                "00 02 08 00000043 0000000000000008 03 0000000000000003 0000000000000002 0000000000000001 "
+                        + "00000001 00000001 6e 00000001 61 00000001 62 00000002 6e6f 00000001 00000001 78");
+        golden.put(new Frame.Answer(8, new Reply.Checked(List.of(), verdict, null)),
+                "00 03 08 0000003d 0000000000000008 05 00000000 "
+                        + "01 00000001 00000001 78 02 00000000 00000000 00 00 00 00 00 00 00000000 00 "
+                        + "00000001 00000001 78 00000001 00000001 79");
+        golden.put(Frame.Census.of(build, Instances.of(1, 7).withWarnings(List.of("w"))),
+                "00 03 0d 00000044 00000001 00000001 61 00000002 6263 0000000000000001 0000000000000007 "
+                        + "0000000000000000 00000000 00000000 00000000 00000000 00000000 00000001 00000001 77");
         return golden;
     }
 

@@ -20,7 +20,8 @@ public final class TestSettings {
             int inFlightMax, int idempotencyKeysMax, long idempotencyAgeMillis) {
         return new NodeSettings(raft, members, snapshotEntries, snapshotBytes, inFlightMax, idempotencyKeysMax,
                 idempotencyAgeMillis, HistoryLimits.DEFAULTS, StoreLimits.DEFAULTS,
-                new MembershipSettings(true, List.of(), null, 0, 0, 0), NodeSettings.SNAPSHOT_CHUNK_BYTES);
+                new MembershipSettings(true, List.of(), null, 0, 0, 0), NodeSettings.SNAPSHOT_CHUNK_BYTES,
+                NodeSettings.CHECK_MILLIS);
     }
 
     static NodeSettings with(NodeSettings base, MembershipSettings other) {
@@ -42,6 +43,7 @@ public final class TestSettings {
     private static NodeSettings with(NodeSettings base, HistoryLimits history, StoreLimits limits,
             MembershipSettings membership, int snapshotChunkBytes) {
         return new NodeSettings(base.raft(), base.members(), base.snapshotEntries(), base.snapshotBytes(), base.inFlightMax(),
-                base.idempotencyKeysMax(), base.idempotencyAgeMillis(), history, limits, membership, snapshotChunkBytes);
+                base.idempotencyKeysMax(), base.idempotencyAgeMillis(), history, limits, membership, snapshotChunkBytes,
+                base.ownerCheckMillis());
     }
 }

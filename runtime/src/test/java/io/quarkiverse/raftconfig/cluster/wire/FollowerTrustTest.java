@@ -222,7 +222,7 @@ class FollowerTrustTest {
         node("d", PeerSecurity.NONE).follow(mixed);
         node("e", both).follow(strict);
         withToken("f", NEW).follow(mixed);
-        assertThat(withToken("g", NEW).failureAt(plain.address())).contains("it speaks without TLS, which this node requires");
+        assertThat(withToken("g", NEW).failureAt(plain.address())).contains("it answers without TLS", "followers.port");
     }
 
     /** Part of the format: tokens must work with later versions. This one was computed by another library. */

@@ -80,10 +80,11 @@ class GivenNamesTest {
 
     @Test
     void membersOfAnotherProfileAreTold() {
-        assertThat(given(Map.of("%prod.quarkus.raft-config.members", "a=h:1"), Map.of()).haveMembersOfOtherProfile()).isTrue();
-        assertThat(given(Map.of("%staging.quarkus.raft-config.members[0]", "a=h:1"), Map.of()).haveMembersOfOtherProfile())
+        assertThat(given(Map.of("%prod.quarkus.raft-config.members", "a=h:1"), Map.of()).areForOtherProfile("members"))
+                .isTrue();
+        assertThat(given(Map.of("%staging.quarkus.raft-config.members[0]", "a=h:1"), Map.of()).areForOtherProfile("members"))
                 .isFalse();
-        assertThat(given(Map.of("quarkus.raft-config.members", "a=h:1"), Map.of()).haveMembersOfOtherProfile()).isFalse();
+        assertThat(given(Map.of("quarkus.raft-config.members", "a=h:1"), Map.of()).areForOtherProfile("members")).isFalse();
     }
 
     /** As an application with the profile {@code staging} has them. */

@@ -29,7 +29,7 @@ class SeenReadsTest {
     private final NameRules names = new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of("rate.*"), List.of("rate.*"));
     private final Schema schema = Schema.of(getClass().getClassLoader());
     private final Dependents dependents = new Dependents(schema, config, source, seen, List::of);
-    private final LiveParts parts = new LiveParts(ClearState.EMPTY::seen, Runnable::run);
+    private final LiveParts parts = new LiveParts(ClearState.EMPTY::seen, List.of(), Runnable::run);
     private final PropertyUses uses = new PropertyUses(schema, seen, dependents,
             new Readers(schema, seen, dependents, parts, ClearState.EMPTY.after(List.of()), Set.of(), false),
             names, config.getProfiles());

@@ -143,7 +143,7 @@ class ReadersTest {
             config = new SmallRyeConfigBuilder().addDefaultInterceptors().withSources(source).withInterceptors(seen)
                     .withDefaultValues(Map.of("banner", "${sign:none}", "quarkus.log.level", "${verbosity:INFO}")).build();
             Dependents dependents = new Dependents(schema, config, source, seen, List::of);
-            readers = new Readers(schema, seen, dependents, new LiveParts(ClearState.EMPTY::seen, Runnable::run),
+            readers = new Readers(schema, seen, dependents, new LiveParts(ClearState.EMPTY::seen, List.of(), Runnable::run),
                     EMPTY, Set.of("Filter"), holdsNames);
             uses = new PropertyUses(schema, seen, dependents, readers,
                     new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of());

@@ -46,7 +46,7 @@ import io.quarkiverse.raftconfig.writes.WriteLimits;
 
 /** The two stores: what they answer, what they throw, and what never reaches the log. */
 class ConfigStoreTest {
-    private static final WriteLimits LIMITS = new WriteLimits(20, 10, new StoreLimits(3, 1_000), 2, 25, 30, 600_000);
+    private static final WriteLimits LIMITS = new WriteLimits(20, 10, new StoreLimits(3, 1_000), 2, 25, 30, 600_000, false);
 
     private final AtomicLong nowMillis = new AtomicLong();
     private final InMemoryNode replica = new InMemoryNode(nowMillis::get);

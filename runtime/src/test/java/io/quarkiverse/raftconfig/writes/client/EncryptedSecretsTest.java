@@ -67,7 +67,7 @@ class EncryptedSecretsTest {
         }
 
         StoredSecrets.Done encryptStored() {
-            return client.encryptStoredSecrets("admin", Duration.ofMinutes(1)).await().indefinitely();
+            return client.encryptStoredSecrets("admin", false, Duration.ofMinutes(1)).await().indefinitely();
         }
     }
 
@@ -265,7 +265,7 @@ class EncryptedSecretsTest {
 
     @Test
     void declaredTypesAndLimitsAreThoseOfTheClearValue() {
-        WriteLimits small = new WriteLimits(20, 10, WriteLimits.DEFAULTS.store(), 2, 25, 30, 600_000);
+        WriteLimits small = new WriteLimits(20, 10, WriteLimits.DEFAULTS.store(), 2, 25, 30, 600_000, false);
         ApplicationChecks digits = (name, value) -> value.matches("\\d+") ? List.of() : List.of("must be a number");
         Encryption encryption = new Encryption("a", new Keyring(NEW, List.of()), NameRules.DEFAULTS, Map::of);
         AnyThread thread = new AnyThread();

@@ -207,7 +207,7 @@ class FeaturesTogetherTest {
         next.store.put(PASSWORD, "second", WriteOptions.DEFAULTS.withAt(Instant.now().plusSeconds(60)));
 
         // when the stored secrets are encrypted again, then the plan is still made
-        next.client.encryptStoredSecrets("admin", TIMEOUT).await().indefinitely();
+        next.client.encryptStoredSecrets("admin", false, TIMEOUT).await().indefinitely();
         next.pass(Duration.ofMinutes(2));
         assertThat(next.store.get(PASSWORD)).map(Property::value).contains("second");
     }

@@ -32,7 +32,7 @@ import io.quarkiverse.raftconfig.writes.WriteLimits;
 /** Planned writes in the two stores, and the leader that makes them. */
 class PlannedWritesTest {
     private static final WriteLimits LIMITS = new WriteLimits(200, 100, new StoreLimits(100, 100_000), 20, 2_000, 3_000,
-            600_000);
+            600_000, false);
     private final Instant noon = Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
     private final Instant evening = noon.plusSeconds(3_600);
 
@@ -219,7 +219,7 @@ class PlannedWritesTest {
         // given two plans, and then a lower limit
         store.put("long", "1".repeat(90), WriteOptions.DEFAULTS.withAt(noon));
         store.put("short", "1", WriteOptions.DEFAULTS.withAt(noon.plusSeconds(1)));
-        WriteLimits lower = new WriteLimits(200, 80, LIMITS.store(), 20, 2_000, 3_000, 600_000);
+        WriteLimits lower = new WriteLimits(200, 80, LIMITS.store(), 20, 2_000, 3_000, 600_000, false);
         makesPlans = new ConfigClient(replica, TestRules.of(lower, NameRules.DEFAULTS), thread, 10);
 
         passUntil(evening);

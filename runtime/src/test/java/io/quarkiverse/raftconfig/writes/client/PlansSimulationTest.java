@@ -47,7 +47,7 @@ import io.quarkiverse.raftconfig.writes.WriteLimits;
 class PlansSimulationTest {
     private static final int SEEDS = Integer.getInteger("plans.seeds", 10);
     private static final WriteLimits LIMITS = new WriteLimits(200, 100, new StoreLimits(1_000, 1_000_000), 100, 20_000, 30_000,
-            600_000);
+            600_000, false);
     private static final long STEP_MILLIS = 100;
     private static final long MINUTE_MILLIS = 60_000;
     private static final long HOUR_MILLIS = 60 * MINUTE_MILLIS;

@@ -35,7 +35,7 @@ import io.quarkiverse.raftconfig.writes.WriteLimits;
 class ProposedWritesTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final WriteLimits LIMITS = new WriteLimits(200, 100, new StoreLimits(100, 100_000), 20, 2_000, 3_000,
-            600_000);
+            600_000, false);
 
     private final InMemoryNode replica = new InMemoryNode();
     private final AnyThread thread = AnyThread.alone();

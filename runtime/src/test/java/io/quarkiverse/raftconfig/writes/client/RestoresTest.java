@@ -66,10 +66,10 @@ class RestoresTest {
     void whatCouldNotBeWrittenIsNotRestoredEither() {
         assertThatThrownBy(() -> restore(backup("a", "quarkus.http.port", "%dev.mp.x"), false)).isInstanceOf(Refused.class)
                 .hasMessageContaining("quarkus.http.port").hasMessageContaining("%dev.mp.x");
-        WriteLimits narrow = new WriteLimits(20, 0, StoreLimits.DEFAULTS, 128, 1000, 1000, 600_000);
+        WriteLimits narrow = new WriteLimits(20, 0, StoreLimits.DEFAULTS, 128, 1000, 1000, 600_000, false);
         assertThatThrownBy(() -> restores(narrow).restore(backup("a"), false, TIMEOUT).await().indefinitely())
                 .isInstanceOf(LimitExceeded.class).hasMessageContaining("limits.value-size");
-        WriteLimits few = new WriteLimits(20, 10, new StoreLimits(1, 1000), 128, 1000, 1000, 600_000);
+        WriteLimits few = new WriteLimits(20, 10, new StoreLimits(1, 1000), 128, 1000, 1000, 600_000, false);
         assertThatThrownBy(() -> restores(few).restore(backup("a", "b"), false, TIMEOUT).await().indefinitely())
                 .isInstanceOf(LimitExceeded.class).hasMessageContaining("limits.properties");
         assertThat(replica.proposals).isZero();

@@ -44,6 +44,57 @@ class JudgedWritesTest {
 
         assertThat(response.get("unchecked")).hasToString("[\"orders\"]");
         assertThat(response.get("usedBy")).isEmpty();
+        assertThat(response.get("effect").asText()).isEqualTo("unknown");
+    }
+
+    @Test
+    void withoutAnInstanceAStrictWriteIsNotMade() {
+        for (Exchange write : List.of(put(REGION, "banana"), put(REGION, "banana").query("dryRun", "true"),
+                put(REGION, "banana").query("at", "1h"), put(REGION, "banana").query("trial", "10s"), file("region=banana"))) {
+            Answer answer = installation.send(installation.leader(), write.query("unchecked", "reject"));
+
+            assertThat(answer.status()).as("%s", answer).isEqualTo(503);
+            assertThat(answer.json().get("unchecked")).hasToString("[\"orders\"]");
+        }
+        assertThat(installation.revision()).isZero();
+    }
+
+    @Test
+    void secretsAndOtherApplicationsDoNotMakeAWriteUnchecked() {
+        installation.json(installation.leader(), put("%orders.shop.password", "1").query("unchecked", "reject"));
+
+        startOrders();
+        installation.json(member, put("%orders.shop.limit", "5").query("unchecked", "reject"));
+        installation.json(member, file("shop.limit=6\nshop.password=2").query("unchecked", "reject"));
+    }
+
+    @Test
+    void aStrictWriteThroughAFollowerIsNotMadeEither() {
+        WiredNode follower = installation.startShopFollower();
+
+        assertThat(installation.send(follower, put(REGION, "banana").query("unchecked", "reject")).status()).isEqualTo(503);
+        assertThat(installation.revision()).isZero();
+        installation.json(follower, put("shop.limit", "5").query("unchecked", "reject"));
+    }
+
+    @Test
+    void anOwnValueShowsTheSharedOnesThatItHides() {
+        installation.json(member, put("currency", "CHF"));
+        installation.json(member, put("%prod.currency", "USD"));
+        installation.json(member, put("%dev.currency", "GBP"));
+        installation.json(member, put("staff[1]", "bob"));
+        installation.json(member, put("db.password", "canary"));
+
+        JsonNode changes = installation
+                .json(member, file("currency=EUR\nstaff[0]=ann\ndb.password=other\nsign=new").query("dryRun", "true"))
+                .get("changes");
+
+        assertThat(changes).extracting(it -> it.path("hides").toString()).containsExactly(
+                "[{\"name\":\"currency\",\"value\":\"CHF\"},{\"name\":\"%prod.currency\",\"value\":\"USD\"}]",
+                "[{\"name\":\"db.password\",\"value\":null,\"masked\":true}]", "",
+                "[{\"name\":\"staff[1]\",\"value\":\"bob\"}]");
+        assertThat(installation.json(member, put("%orders.currency", "EUR")).get("hides")).hasSize(2);
+        assertThat(installation.json(member, put("%prod.currency", "EUR")).has("hides")).isFalse();
     }
 
     @Test

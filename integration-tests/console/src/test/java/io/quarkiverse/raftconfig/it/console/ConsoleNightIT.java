@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -135,6 +136,35 @@ class ConsoleNightIT {
         alice.select("receipt.thanks");
         alice.value().fill("Goodbye");
         alice.sees("Needs a restart: billing");
+    }
+
+    @Test
+    void sheIsAskedBeforeAValueIsSavedUnchecked() {
+        // given an edit, and an application that does not answer any more
+        Visitor alice = STORE.visitor("alice").open("");
+        alice.find(".applications a", "orders").click();
+        alice.select("shop.banner");
+        alice.value().fill("Unchecked");
+        alice.sees("hides the shared value of shop.banner (Winter sale)");
+        Locator question = alice.page().getByRole(AriaRole.ALERTDIALOG);
+        instances.get(0).pause();
+        try {
+            // when she saves and cancels the question, then nothing is stored
+            alice.button("Save").click();
+            assertThat(question).containsText("Not checked, because there was no answer: orders");
+            pictures(alice, "unchecked");
+            question.getByText("Cancel").click();
+            alice.sees("Nothing was saved");
+            Assertions.assertThat(STORE.request("bob", "GET", "properties").toString()).doesNotContain("Unchecked");
+
+            // when she insists, then it is
+            alice.button("Save").click();
+            alice.button("Save unchecked").click();
+            alice.sees("Saved as revision");
+        } finally {
+            instances.get(0).resume();
+        }
+        alice.sees("orders uses Unchecked");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.it.live;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -39,6 +40,15 @@ public class Probes {
 
     @Inject
     Quotes quotes;
+
+    @ConfigProperty(name = "till.password", defaultValue = "none")
+    Supplier<String> password;
+
+    @GET
+    @Path("password")
+    public String password() {
+        return password.get();
+    }
 
     @GET
     @Path("bean")

@@ -99,6 +99,8 @@ paths:
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
         - $ref: '#/components/parameters/RaftConfigUnjudged'
         - $ref: '#/components/parameters/RaftConfigUnknown'
+        - $ref: '#/components/parameters/RaftConfigIfUnchecked'
+        - $ref: '#/components/parameters/RaftConfigUnreadable'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -208,6 +210,8 @@ paths:
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
         - $ref: '#/components/parameters/RaftConfigUnjudged'
         - $ref: '#/components/parameters/RaftConfigUnknown'
+        - $ref: '#/components/parameters/RaftConfigIfUnchecked'
+        - $ref: '#/components/parameters/RaftConfigUnreadable'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -286,6 +290,8 @@ paths:
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
         - $ref: '#/components/parameters/RaftConfigUnjudged'
         - $ref: '#/components/parameters/RaftConfigUnknown'
+        - $ref: '#/components/parameters/RaftConfigIfUnchecked'
+        - $ref: '#/components/parameters/RaftConfigUnreadable'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -526,6 +532,8 @@ paths:
         - $ref: '#/components/parameters/RaftConfigAwait'
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
         - $ref: '#/components/parameters/RaftConfigUnjudged'
+        - $ref: '#/components/parameters/RaftConfigIfUnchecked'
+        - $ref: '#/components/parameters/RaftConfigUnreadable'
         - $ref: '#/components/parameters/RaftConfigTimeout'
         - $ref: '#/components/parameters/RaftConfigStoreSeen'
         - $ref: '#/components/parameters/RaftConfigIdempotencyKey'
@@ -732,6 +740,8 @@ paths:
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigDryRun'
         - $ref: '#/components/parameters/RaftConfigAwait'
+        - $ref: '#/components/parameters/RaftConfigIfUnchecked'
+        - $ref: '#/components/parameters/RaftConfigUnreadable'
         - $ref: '#/components/parameters/RaftConfigTimeout'
         - $ref: '#/components/parameters/RaftConfigStoreSeen'
         - $ref: '#/components/parameters/RaftConfigIdempotencyKey'
@@ -794,6 +804,8 @@ paths:
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
         - $ref: '#/components/parameters/RaftConfigUnjudged'
         - $ref: '#/components/parameters/RaftConfigUnknown'
+        - $ref: '#/components/parameters/RaftConfigIfUnchecked'
+        - $ref: '#/components/parameters/RaftConfigUnreadable'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -916,12 +928,14 @@ paths:
           description: >-
             Stores the file as the own properties of this application: `x` as `%orders.x`. The import changes no others, and needs
             only the right for them. `prefix` applies to the names in the file. The response has the stored names.
+            It can't be `prod`, `dev` or `test`.
           schema: {type: string, pattern: '^[A-Za-z0-9_-]{1,63}$'}
         - name: profile
           in: query
           description: >-
             Only with `application`: the profiles whose values in the file replace those without a profile, separated by commas. The
             last one wins, and the name of the application wins against all. Values of other profiles are ignored. The default is `prod`.
+            Without the parameter, the response is 400 if running instances read other values from the file.
           schema: {type: string, maxLength: 255}
         - name: source
           in: query
@@ -974,6 +988,8 @@ paths:
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
         - $ref: '#/components/parameters/RaftConfigUnjudged'
         - $ref: '#/components/parameters/RaftConfigUnknown'
+        - $ref: '#/components/parameters/RaftConfigIfUnchecked'
+        - $ref: '#/components/parameters/RaftConfigUnreadable'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -1702,8 +1718,10 @@ paths:
         Run this once after `secrets.key` was set, and after each change of that key. It encrypts secrets that are in clear text or
         were encrypted with another key. Then all nodes drop their older history, log entries and snapshots, because these have the
         old values: watches restart with a snapshot, and earlier revisions can't be restored. If the key is not set, or a member does
-        not have it, the response is 409 and says what to do. It is safe to repeat.
+        not have it, the response is 409 and says what to do. It is 422 if a running application reads a secret and lacks the key. It is
+        safe to repeat.
       parameters:
+        - $ref: '#/components/parameters/RaftConfigUnreadable'
         - $ref: '#/components/parameters/RaftConfigTimeout'
       requestBody:
         required: true
@@ -1732,6 +1750,7 @@ paths:
         '409': {$ref: '#/components/responses/RaftConfigConflict'}
         '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '415': {$ref: '#/components/responses/RaftConfigUnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/RaftConfigRefused'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -1912,8 +1931,8 @@ components:
       name: await
       in: query
       description: >-
-        With `applied`, wait until all reachable members have applied the write and their beans, settings and live values have followed,
-        or until the timeout. The response lists the members that use the write (`appliedOn`), the others (`notYetOn`) and what has
+        With `applied`, wait until all reachable members and their followers have applied the write, and their beans, settings and live
+        values use it, or until the timeout. The response lists the members that use the write (`appliedOn`), the others (`notYetOn`) and what has
         rejected a value (`rejectedBy`), and counts the followers. The write is done in either case.
       schema: {type: string, enum: [applied]}
     RaftConfigTrial:
@@ -1948,6 +1967,20 @@ components:
       description: >-
         With `accept`, store an own property of another application although none of its running builds knows the name. For a name that
         its next release adds.
+      schema: {type: string, enum: [accept]}
+    RaftConfigIfUnchecked:
+      name: unchecked
+      in: query
+      description: >-
+        What happens if an application that may read the names has not made all its checks: `accept` stores the values, `reject` fails
+        with 503. Secrets don't count. The default is the setting `checks.unchecked`, which is `accept` unless you set it.
+      schema: {type: string, enum: [accept, reject]}
+    RaftConfigUnreadable:
+      name: unreadable
+      in: query
+      description: >-
+        With `accept`, encrypt secrets although a running application that reads one lacks the key. Its running instances keep their
+        last value. An instance that is a follower can't start until it has the key. For administrators only.
       schema: {type: string, enum: [accept]}
     RaftConfigRunningApplication:
       name: application
@@ -2196,7 +2229,8 @@ components:
     RaftConfigNoLeader:
       description: >-
         `no-leader`: the node could not reach the leader, or did not get the requested revision, before the timeout. Nothing was
-        changed. `authentication-unavailable`: the application can't check the credentials, for instance because its identity provider
+        changed. `unchecked`: with `unchecked=reject`, an application has not checked a write. Nothing was changed.
+        `authentication-unavailable`: the application can't check the credentials, for instance because its identity provider
         does not answer.
       headers:
         Retry-After: {$ref: '#/components/headers/RaftConfigRetryAfter'}
@@ -2251,11 +2285,12 @@ components:
       required: [place, reason]
       properties:
         node: {type: string, description: The node that it is on. Only in responses to writes.}
+        application: {type: string, description: Only for a follower.}
         place: {type: string, description: Such as the class of a bean.}
         reason: {type: string, description: 'Such as the class of an exception, and where it was thrown. Never a value.'}
         names:
           type: array
-          description: 'The changed properties that it does not use; of many, the first 20. Only in responses to writes.'
+          description: 'Up to 20 properties that it does not use: first those of this write, then those of earlier writes. Only in responses to writes.'
           items: {type: string}
     RaftConfigUnchecked:
       type: array
@@ -2295,6 +2330,7 @@ components:
         build: {type: string, description: The `id` of the build if the builds of the application differ; otherwise missing.}
         effect: {type: string, enum: [live, restart], description: When it uses the change.}
         keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
+        remaining: {$ref: '#/components/schemas/RaftConfigRemaining'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
         shadowedBy:
           type: object
@@ -2359,6 +2395,10 @@ components:
             type: object
             required: [node, values]
             properties: {node: {type: string}, values: {type: string, description: '`none`, or a revision.'}}
+        warnings:
+          type: array
+          description: 'Why instances may run without their values, such as a misspelled setting. Missing if nothing is known.'
+          items: {type: string}
     RaftConfigApplicationProperties:
       type: object
       required: [build, revision, properties]
@@ -2380,7 +2420,7 @@ components:
       required: [count, behind, lost]
       properties:
         count: {type: integer, format: int64, description: How many were connected when the write was done.}
-        behind: {type: integer, format: int64, description: How many of them may not have applied the write.}
+        behind: {type: integer, format: int64, description: 'How many of them may not have applied the write, or have rejected a value.'}
         lost:
           type: integer
           format: int64
@@ -2395,6 +2435,25 @@ components:
       type: array
       items: {type: string}
       description: In responses to writes, the places that keep the old value until a restart; missing if there is none.
+    RaftConfigRemaining:
+      type: object
+      description: >-
+        In responses to writes of a list or map, the elements that the application still gets from the files that it was deployed with.
+        Missing if there are none.
+      required: [elements, advice]
+      properties:
+        elements: {type: array, description: Up to 20 names., items: {type: string}}
+        advice: {type: string, description: How to get rid of them.}
+    RaftConfigHides:
+      type: array
+      description: In responses to writes of an own property, up to 20 shared ones that it hides from its application. Missing if there are none.
+      items:
+        type: object
+        required: [name, value]
+        properties:
+          name: {type: string}
+          value: {type: [string, 'null'], description: '`null` for a secret, and without the right to read it.'}
+          masked: {type: boolean, description: '`true` if the value is left out, otherwise missing.'}
     RaftConfigIgnoredBy:
       type: array
       items: {type: string}
@@ -2527,15 +2586,17 @@ components:
         comment: {type: [string, 'null'], description: 'The comment of the change, if it had one.'}
         effect:
           type: string
-          enum: [live, restart, unused]
+          enum: [live, restart, unused, unknown]
           description: >-
             When the application uses a change: `live`, immediately; `restart`, after a restart; `unused`, as far as is known
-            never, because nothing declares the name and this instance has seen no read of it, or because of `ignoredBy`. For a planned
-            change, from its time on. Only in responses to writes and in effective properties. If only other applications use the name, the
+            never, because nothing declares the name and this instance has seen no read of it, or because of `ignoredBy`; `unknown`,
+            an application that may read it has not answered. For a planned change, from its time on. Only in responses to writes and in effective properties. If only other applications use the name, the
             response to a write has the soonest of their effects, and `keptBy`, `didYouMean` and `shadowedBy` come from that application.
         inactiveProfile: {$ref: '#/components/schemas/RaftConfigInactiveProfile'}
         didYouMean: {$ref: '#/components/schemas/RaftConfigDidYouMean'}
         keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
+        hides: {$ref: '#/components/schemas/RaftConfigHides'}
+        remaining: {$ref: '#/components/schemas/RaftConfigRemaining'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
         usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
@@ -2768,10 +2829,11 @@ components:
         value: {type: 'null'}
         revision: {type: integer, format: int64, description: The new revision.}
         removed: {type: boolean, description: Whether the property existed.}
-        effect: {type: string, enum: [live, restart, unused], description: When the application uses the change.}
+        effect: {type: string, enum: [live, restart, unused, unknown], description: When the application uses the change.}
         inactiveProfile: {$ref: '#/components/schemas/RaftConfigInactiveProfile'}
         didYouMean: {$ref: '#/components/schemas/RaftConfigDidYouMean'}
         keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
+        remaining: {$ref: '#/components/schemas/RaftConfigRemaining'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
         usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
@@ -2802,11 +2864,13 @@ components:
         planned: {$ref: '#/components/schemas/RaftConfigPlanned'}
         effect:
           type: string
-          enum: [live, restart, unused]
+          enum: [live, restart, unused, unknown]
           description: When the application uses the change; only in responses to writes.
         inactiveProfile: {$ref: '#/components/schemas/RaftConfigInactiveProfile'}
         didYouMean: {$ref: '#/components/schemas/RaftConfigDidYouMean'}
         keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
+        hides: {$ref: '#/components/schemas/RaftConfigHides'}
+        remaining: {$ref: '#/components/schemas/RaftConfigRemaining'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
         usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
@@ -3265,7 +3329,7 @@ components:
             urn:raft-config:problem:unsupported-media-type, urn:raft-config:problem:refused,
             urn:raft-config:problem:precondition-required, urn:raft-config:problem:too-many-requests,
             urn:raft-config:problem:internal-error, urn:raft-config:problem:no-leader, urn:raft-config:problem:authentication-unavailable,
-            urn:raft-config:problem:outcome-unknown, urn:raft-config:problem:store-full]
+            urn:raft-config:problem:outcome-unknown, urn:raft-config:problem:store-full, urn:raft-config:problem:unchecked]
         title: {type: string}
         status: {type: integer, description: The HTTP status.}
         detail: {type: string, description: An explanation for people.}
@@ -3277,5 +3341,6 @@ components:
         currentRevision: {type: integer, format: int64, description: With `revision-mismatch` of a property or the store.}
         currentIndex: {type: integer, format: int64, description: With `revision-mismatch` of the membership.}
         oldestRevision: {type: integer, format: int64, description: With `revision-compacted`.}
+        unchecked: {type: array, description: 'With `unchecked`: the applications that have not checked the write.', items: {type: string}}
         right: {type: string, enum: [read, write, admin], description: 'With `forbidden`: the missing right.'}
         prefixes: {type: array, description: 'With `forbidden`: the prefixes for which the caller has that right.', items: {type: string}}

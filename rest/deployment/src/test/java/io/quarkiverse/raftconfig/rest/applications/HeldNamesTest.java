@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 import jakarta.annotation.PostConstruct;
@@ -40,6 +41,7 @@ import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkus.arc.All;
+import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.path.json.JsonPath;
@@ -133,7 +135,12 @@ class HeldNamesTest {
     }
 
     @Test
-    void aProducerHoldsWhatItHasReadFromThenOn() {
+    void aProducerHoldsWhatItReadsBeforeItHasRun() {
+        assertRestart(put("scanner.proxy", "new"), Producers.class.getName() + "#proxy()");
+    }
+
+    @Test
+    void aLambdaOfAProducerHoldsWhatItHasReadFromThenOn() {
         // given a value that follows, because the producer has not run yet
         assertLive(put("scanner.host", "one"));
         assertThat(connection.host()).isEqualTo("one");
@@ -219,10 +226,10 @@ class HeldNamesTest {
     }
 
     @Test
-    void anInitializerHoldsWhatItHasRead() {
-        assertThat(initialized.get().port).isEqualTo(1);
-
+    void anInitializerHoldsWhatItReadsWheneverItRuns() {
         assertRestart(put("scanner.port", "2"), Initialized.class.getName());
+
+        assertThat(initialized.get().port).isEqualTo(1);
     }
 
     @Test
@@ -249,7 +256,7 @@ class HeldNamesTest {
 
     @Test
     void aMappingIsHeldAsAWholeIfItsCallsCannotBeSeen() {
-        assertRestart(put("hidden.key", "new"), Hidden.class.getName() + "#key()");
+        assertRestart(put("hidden.key", "new"), Hidden.class.getName() + "#key()", PrivateProducers.class.getName() + "#key()");
         assertRestart(put("looked-up.key", "new"), LookedUp.class.getName() + "#key()");
 
         assertThat(product.get()).hasToString("old");
@@ -260,7 +267,8 @@ class HeldNamesTest {
     void soIsWhatAPrivateProducerCanReachWithALookup() {
         assertThat(plan.get()).isEqualTo(new Plan(false, 1));
 
-        assertRestart(put("stage.enabled", "true"), StageSettings.class.getName() + "#enabled()");
+        assertRestart(put("stage.enabled", "true"), Planner.class.getName() + "#plan()",
+                StageSettings.class.getName() + "#enabled()");
         assertRestart(put("lane.count", "2"), Lane.class.getName() + "#count");
     }
 
@@ -344,8 +352,8 @@ class HeldNamesTest {
         assertThat(response.getString("effect")).isEqualTo("live");
     }
 
-    private static void assertRestart(JsonPath response, String place) {
-        assertThat(response.getList("keptBy")).containsExactly(place);
+    private static void assertRestart(JsonPath response, String... places) {
+        assertThat(response.getList("keptBy", String.class)).containsExactly(places);
         assertThat(response.getString("effect")).isEqualTo("restart");
     }
 
@@ -374,6 +382,10 @@ class HeldNamesTest {
         /** A producer reads it. */
         @WithDefault("none")
         String host();
+
+        /** A producer that never runs reads it. */
+        @WithDefault("none")
+        String proxy();
 
         /** The start reads them. */
         Map<String, Rule> rules();
@@ -438,8 +450,15 @@ class HeldNamesTest {
         @Produces
         @ApplicationScoped
         Connection connection(Scanner scanner) {
-            String host = scanner.host();
+            String host = Optional.of(scanner).map(Scanner::host).orElseThrow();
             return () -> host;
+        }
+
+        @Produces
+        @Singleton
+        @Unremovable
+        Optional<String> proxy(Scanner scanner) {
+            return Optional.of(scanner.proxy());
         }
     }
 
@@ -523,7 +542,7 @@ class HeldNamesTest {
         @Inject
         void initialize(Scanner scanner) {
             port = scanner.port();
-            retries = scanner.retries();
+            retries = Optional.of(scanner).map(Scanner::retries).orElseThrow();
         }
     }
 

@@ -10,6 +10,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -43,11 +45,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.quarkiverse.raftconfig.ApplicationView;
 import io.quarkiverse.raftconfig.Changes;
+import io.quarkiverse.raftconfig.ConfigChanged;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.OnPrefix;
+import io.quarkiverse.raftconfig.OnProperty;
+import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
@@ -84,6 +91,7 @@ class NamedApplicationTest {
             .overrideConfigKey("quarkus.http.auth.permission.closed.paths", "${closed:/closed}")
             .overrideConfigKey("quarkus.http.auth.permission.closed.policy", "deny")
             .overrideConfigKey("quarkus.raft-config.rights.prefixes.\"%billing.\".read", "billing")
+            .overrideConfigKey("staff[0]", "ann").overrideConfigKey("staff[1]", "bob").overrideConfigKey("staff[2]", "eve")
             .overrideConfigKey("%test.banner", "file"),
             Map.of("ann", "raft-config-admin", "bob", "raft-config-admin", "team", "orders", "other", "billing"))
             .setForcedDependencies(List.of(
@@ -98,6 +106,12 @@ class NamedApplicationTest {
     Config config;
     @Inject
     Depot depot;
+
+    @Inject
+    Doorman doorman;
+
+    @Inject
+    ApplicationView view;
     @Inject
     Sign sign;
     @Inject
@@ -304,7 +318,7 @@ class NamedApplicationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "''               | {%orders.a=prod, %orders.b=all, %orders.d=own}",
+            "&profile=prod    | {%orders.a=prod, %orders.b=all, %orders.d=own}",
             "&profile=test    | {%orders.a=all, %orders.b=two, %orders.c=two, %orders.d=own}",
             "&profile=prod,eu | {%orders.a=eu, %orders.b=all, %orders.d=own}",
             "&profile=eu,prod | {%orders.a=prod, %orders.b=all, %orders.d=own}",
@@ -326,6 +340,78 @@ class NamedApplicationTest {
     }
 
     @Test
+    void anImportNeedsTheProfileIfTheApplicationReadsOtherValues() {
+        for (String text : List.of("a=all\n%prod.a=prod", "a=all\n%test.a=test")) {
+            send("team", text, "").statusCode(400).body("detail", containsString("Add profile=test"));
+        }
+        assertThat(values(store)).isEmpty();
+
+        // Values that are not imported anyway don't count.
+        send("team", "a=all\n%prod.a=all\n%prod.quarkus.http.port=1", "&skip=refused").statusCode(200);
+        send("team", "a=all\n%postgres.a=pg", "&profile=prod,postgres").statusCode(200);
+        assertThat(values(store)).isEqualTo(Map.of("%orders.a", "pg"));
+    }
+
+    @Test
+    void aProfileOfAllApplicationsIsNotAnApplication() {
+        write(Map.of("%prod.a", "1"));
+
+        file("ann", "b=1").post(IMPORT + "?mode=replace&application=prod").then().statusCode(400).body("violations.field",
+                contains("application"));
+        assertThat(values(store)).containsOnlyKeys("%prod.a");
+    }
+
+    @Test
+    void theReportNamesDeployedElementsThatRemain() {
+        send("team", "staff[0]=ann\nstaff[1]=bob\nstaff[2]=eve", "").body("changes.remaining", everyItem(nullValue()));
+
+        String report = file("team", "staff[0]=ann\nstaff[1]=bob").accept("text/plain").post(IMPORT + "?application=orders")
+                .asString();
+        catchUp();
+
+        assertThat(report).contains("! staff[2]", "one value with commas", "the deployed element stays");
+        assertThat(config.getValues("staff", String.class)).containsExactly("ann", "bob", "eve");
+
+        // The advice works.
+        send("team", "staff=ann,bob", "").body("changes.remaining", everyItem(nullValue()));
+        catchUp();
+        assertThat(config.getValues("staff", String.class)).containsExactly("ann", "bob");
+    }
+
+    @Test
+    void aHiddenValueIsShownOnlyToThoseWhoMayReadIt() {
+        write(Map.of("currency", "CHF"));
+
+        assertThat(file("ann", "currency=EUR").accept("text/plain").post(IMPORT + "?application=orders&dryRun=true").asString())
+                .contains("hides currency: \"CHF\"");
+        send("team", "currency=EUR", "").body("changes[0].hides[0].name", equalTo("currency")).body(not(containsString("CHF")));
+    }
+
+    @Test
+    void anObserverHearsOfWhatItsApplicationReads() {
+        write(Map.of("door.sign", "shared"));
+        write(Map.of("%orders.door.sign", "own"));
+        write(Map.of("door.sign", "hidden"));
+        write(Map.of("%billing.door.sign", "other"));
+        store.delete("%orders.door.sign");
+
+        await().atMost(ofMinutes(1)).untilAsserted(() -> {
+            assertThat(doorman.read()).containsExactly("door.sign shared", "%orders.door.sign own", "%orders.door.sign hidden");
+            assertThat(doorman.stored()).containsExactly("NEW", "REMOVE");
+        });
+    }
+
+    @Test
+    void theViewOfASnapshotHasWhatTheApplicationReads() {
+        write(Map.of("a", "shared", "%orders.a", "own", "%test.b", "test", "%billing.c", "other", "tags[1]", "b",
+                "%orders.tags[0]", "x"));
+
+        assertThat(view.of(store.snapshot()).properties().values()).extracting(it -> it.name() + "=" + it.value())
+                .containsExactly("a=own", "b=test", "tags[0]=x");
+        assertThat(store.snapshot().properties()).containsKeys("%orders.a", "%billing.c");
+    }
+
+    @Test
     void aMistypedProfileImportsNothing() {
         for (String profiles : List.of("prd", "prod,ue")) {
             send("team", "a=all\n%prod.a=prod\n%eu.a=eu", "&profile=" + profiles).statusCode(400).body("violations.field",
@@ -340,10 +426,12 @@ class NamedApplicationTest {
 
     @Test
     void aValueForAllDoesNotTakeThePlaceOfOneThatIsLeftOut() {
-        send("team", "a=1\nurl=local\n%prod.url=${URL}\ntoken=local\n%prod.token=", "&skip=refused").statusCode(200)
+        send("team", "a=1\nurl=local\n%prod.url=${URL}\ntoken=local\n%prod.token=", "&skip=refused&profile=prod")
+                .statusCode(200)
                 .body("skipped.name", contains("%orders.url")).body("missingSecrets", contains("%orders.token"));
         Imports.file("json", "{\"token\": \"local\", \"%prod.token\": null}").auth().preemptive().basic("team", "team")
-                .post(IMPORT + "?application=orders&dryRun=true").then().body(not(containsString("NEW")));
+                .post(IMPORT + "?application=orders&dryRun=true&profile=prod").then().statusCode(200)
+                .body(not(containsString("NEW")));
 
         assertThat(values(store)).containsOnlyKeys("%orders.a");
     }
@@ -495,6 +583,29 @@ class NamedApplicationTest {
 
         String text() {
             return banner + " " + tags.orElse(List.of());
+        }
+    }
+
+    @ApplicationScoped
+    static class Doorman {
+        private final List<String> read = new CopyOnWriteArrayList<>();
+        private final List<String> stored = new CopyOnWriteArrayList<>();
+
+        void ofApplication(@Observes @OnProperty("door.sign") ConfigChanged event, ApplicationView view) {
+            view.of(event).change("door.sign").map(PropertyChange::after)
+                    .ifPresent(now -> read.add(event.revision().changes().get(0).name() + " " + now.value()));
+        }
+
+        void ofStore(@Observes @OnPrefix("%orders.door.") ConfigChanged event) {
+            stored.add(event.revision().changes().get(0).type().name());
+        }
+
+        List<String> read() {
+            return read;
+        }
+
+        List<String> stored() {
+            return stored;
         }
     }
 

@@ -89,8 +89,8 @@ class RejectedValuesTest {
                 .body("properties.effective", contains(true, false))
                 .body("properties[1].rejectedBy.place", contains(Codes.class.getName()));
 
-        // and a later value for that bean is not in use either, but one for others is
-        put("codes.label", "later").body("rejectedBy[0].names", contains("codes.label"));
+        // and a later value for that bean is not in use either, because of the first; one for others is
+        put("codes.label", "later").body("rejectedBy[0].names", contains("codes.label", "codes.pattern"));
         put("codes.other", "1").body("appliedOn", contains("a"));
         put("codes.pattern", "[A-Z]").body("appliedOn", contains("a"));
     }

@@ -79,6 +79,7 @@ public record ApplicationList(Node node) {
             instances.failed().forEach((place, count) -> EffectViews.addIfAny(
                     failed.addObject().put("place", place.place()).put("reason", place.reason()).put("instances", count),
                     "names", instances.rejectedNames().getOrDefault(place, List.of())));
+            EffectViews.addIfAny(view, "warnings", instances.warnings());
             instances.startupValues().forEach(
                     (node, values) -> view.withArray("startupValues").addObject().put("node", node).put("values", values));
         });

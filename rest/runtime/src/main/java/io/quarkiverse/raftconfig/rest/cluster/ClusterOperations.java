@@ -97,10 +97,12 @@ public final class ClusterOperations {
     public Uni<ResponseBuilder> encryptSecrets(Call call) {
         Caller.of(call).requireAdmin();
         call.checks().knownFields(call.json(), "");
+        boolean acceptsUnreadable = call.oneOf("unreadable", "accept") != null;
         Timeout timeout = call.timeout();
         call.throwIfInvalid();
         return Caller.of(call)
-                .audited("encrypt the stored secrets", client.encryptStoredSecrets(Caller.of(call).name(), timeout.left()))
+                .audited("encrypt the stored secrets",
+                        client.encryptStoredSecrets(Caller.of(call).name(), acceptsUnreadable, timeout.left()))
                 .map(done -> Responses.ok(Json.object().put("encrypted", done.count()).put("revision", done.revision())));
     }
 

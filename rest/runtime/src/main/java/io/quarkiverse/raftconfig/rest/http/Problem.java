@@ -193,6 +193,7 @@ public final class Problem extends RuntimeException {
                 case NO_CONDITION -> preconditionRequired(text(failure));
                 case NOT_FOUND -> notFound(text(failure));
                 case CONFLICT -> conflict(text(failure));
+                case UNCHECKED -> unchecked(rejected);
             };
         } else if (failure instanceof NoLeader) {
             return new Problem(503, "no-leader", "No leader can be reached", text(failure)).retryLater();
@@ -204,6 +205,12 @@ public final class Problem extends RuntimeException {
             return ofNode(failed);
         }
         return new Problem(500, "internal-error", "Unexpected error", "The log of this node has the details");
+    }
+
+    private static Problem unchecked(RejectedWrite rejected) {
+        Problem problem = new Problem(503, "unchecked", "An application has not checked the values", text(rejected));
+        rejected.applications().forEach(problem.body.putArray("unchecked")::add);
+        return problem.retryLater();
     }
 
     /** For requests to the node itself: membership changes and other cluster operations. */

@@ -1,5 +1,8 @@
 package io.quarkiverse.raftconfig.rest.imports;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,9 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
  * The parameter {@code application}: the file has the names as that application reads them, and the store has them as its own
@@ -43,6 +48,9 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
 
     static ApplicationFile ofImport(Call call) {
         ApplicationFile file = ofExport(call);
+        if (file.application != null && PropertyName.isStandardProfile(file.application)) {
+            call.checks().addViolation("application", file.isOnlyProfileOf("all"));
+        }
         String given = call.get("profile");
         if (given == null) {
             return file;
@@ -61,13 +69,42 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
      * without a profile would replace those of the profile that was meant.
      *
      * @param names of the file
+     * @param running the builds of the application. Their profiles are not mistyped, nor are those that all applications have
      */
     @Nullable
-    String missingProfile(Set<String> names) {
+    String missingProfile(Set<String> names, List<Build> running) {
         Set<String> inFile = names.stream().flatMap(it -> Stream.ofNullable(Name.of(it).profile()))
                 .filter(it -> !it.equals(application)).collect(Collectors.toSet());
         return !namesProfiles || inFile.isEmpty() ? null
-                : profiles.stream().filter(it -> !inFile.contains(it) && !it.equals(application)).findFirst().orElse(null);
+                : profiles.stream().filter(it -> !inFile.contains(it) && !it.equals(application))
+                        .filter(it -> !PropertyName.isStandardProfile(it) && running.stream().noneMatch(build -> build.has(it)))
+                        .findFirst().orElse(null);
+    }
+
+    /** The builds among {@code all} that read the properties of the application. */
+    List<Build> running(Collection<Build> all) {
+        return all.stream().filter(build -> application != null && build.profiles().contains(application)).toList();
+    }
+
+    /** @param running the builds that read the properties of the application */
+    void requireOneApplication(List<Build> running) {
+        Set<String> readers = running.stream().map(Build::application).collect(Collectors.toSet());
+        if (readers.size() > 1 && !readers.contains(application)) {
+            throw Problem.invalid("application", isOnlyProfileOf("several"));
+        }
+    }
+
+    private String isOnlyProfileOf(String howMany) {
+        return "must be the name of one application, but " + howMany + " applications read the profile " + application
+                + ". To import the values of a profile for one application, use the parameter profile";
+    }
+
+    /** The same file, as {@code build} reads it. */
+    ApplicationFile asReadBy(Build build) {
+        List<String> active = new ArrayList<>(build.profiles());
+        active.remove(application);
+        Collections.reverse(active);
+        return new ApplicationFile(application, active, true);
     }
 
     /** @param name or a prefix, as the file has it */

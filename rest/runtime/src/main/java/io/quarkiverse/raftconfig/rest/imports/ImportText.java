@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.Response;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -60,6 +61,11 @@ public final class ImportText {
         text.add("Secrets that the store lacks", body.path("missingSecrets"), it -> "! " + it.asText());
         text.add("Applications that could not check the values", body.path("unchecked"), it -> "! " + it.asText());
         text.add("Applications that could not make all checks", body.path("partlyChecked"), it -> "! " + it.asText());
+        List<JsonNode> remaining = changes.stream().filter(it -> it.has("remaining")).map(it -> it.path("remaining")).toList();
+        text.add("Elements that the application keeps",
+                remaining.stream().flatMap(it -> it.path("elements").valueStream()).distinct().toList(),
+                it -> "! " + it.asText());
+        remaining.stream().limit(1).forEach(it -> text.lines.add(it.path("advice").asText() + "."));
         text.add("Changes", changes, ImportText::change);
         text.add("Left out", body.path("skipped"), it -> "! " + it.path("name").asText() + " " + it.path("reason").asText());
         text.add("Same value, written again to record the source", body.path("confirmed"), it -> "= " + it.asText());
@@ -96,7 +102,9 @@ public final class ImportText {
                     + (!isMasked && old.equals(value) && value.endsWith("...") ? " differs after this" : "");
         };
         List<String> notes = new ArrayList<>();
-        if (change.has("inactiveProfile")) {
+        if (change.path("effect").asText().equals("unknown")) {
+            notes.add("effect unknown");
+        } else if (change.has("inactiveProfile")) {
             notes.add("inactive profile");
         } else if (change.has("effect")) {
             String effect = change.path("effect").asText();
@@ -109,6 +117,14 @@ public final class ImportText {
         }
         if (change.has("shadowedBy")) {
             notes.add("overridden");
+        }
+        for (JsonNode hidden : change.path("hides")) {
+            notes.add("hides " + hidden.path("name").asText()
+                    + (hidden.has("masked") ? "" : ": " + quoted(hidden.path("value"))));
+        }
+        String plain = Name.of(name).withoutProfile();
+        if (change.at("/remaining/elements").valueStream().anyMatch(it -> Name.isBelow(it.asText(), plain))) {
+            notes.add("but the deployed element stays");
         }
         if (change.has("didYouMean")) {
             notes.add("did you mean " + change.path("didYouMean").asText() + "?");

@@ -6,10 +6,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -25,6 +28,8 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
@@ -37,6 +42,7 @@ import io.quarkiverse.raftconfig.rest.files.FileFormat;
 import io.quarkiverse.raftconfig.rest.files.FileValues;
 import io.quarkiverse.raftconfig.rest.files.OtherContent;
 import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
@@ -69,15 +75,18 @@ public final class PropertyFiles {
     private final NameRules names;
     private final Shadows shadows;
     private final PropertyUses uses;
+    private final Supplier<Collection<Build>> builds;
 
+    /** @param builds that run, as far as this node knows them */
     public PropertyFiles(Responses responses, WriteResponses writeResponses, ConfigClient client, Shadows shadows,
-            PropertyUses uses) {
+            PropertyUses uses, Supplier<Collection<Build>> builds) {
         this.responses = responses;
         this.writeResponses = writeResponses;
         this.client = client;
         this.names = client.validator().names();
         this.shadows = shadows;
         this.uses = uses;
+        this.builds = builds;
     }
 
     /**
@@ -155,7 +164,9 @@ public final class PropertyFiles {
     private SortedMap<String, @Nullable String> read(FileFormat format, String text, ImportOptions options) {
         OtherContent.rejectText(text, format);
         FileValues file = format.read(text, client.validator().limits().importBytes());
-        String missing = options.application().missingProfile(file.byName().keySet());
+        List<Build> running = options.application().running(builds.get());
+        options.application().requireOneApplication(running);
+        String missing = options.application().missingProfile(file.byName().keySet(), running);
         if (missing != null) {
             throw Problem.invalid("profile", "has " + missing + ", but the file has only other profiles. Check its spelling. "
                     + "To import the values without a profile, give one property of the file this profile");
@@ -163,6 +174,9 @@ public final class PropertyFiles {
         SortedMap<String, @Nullable String> inFile = new TreeMap<>(file.byName());
         inFile.keySet().removeIf(it -> options.ignores(it, names));
         SortedMap<String, @Nullable String> values = options.application().stored(inFile, names::isSecret);
+        if (!options.application().namesProfiles()) {
+            running.forEach(build -> requireSameValues(options, inFile, values, options.application().asReadBy(build)));
+        }
         boolean hasProperties = values.entrySet().stream().anyMatch(it -> it.getValue() != null || names.isSecret(it.getKey()));
         if (values.isEmpty() && !inFile.isEmpty()) {
             throw Problem.invalid("body", "has only properties for other profiles than "
@@ -178,6 +192,27 @@ public final class PropertyFiles {
                     + "all others. Import it with mode=merge, or with a prefix such as %dev.");
         }
         return values;
+    }
+
+    /**
+     * Without the parameter {@code profile}, an import takes the values for {@code prod}. Running instances must read the same.
+     *
+     * @param imported the values of {@code inFile} that it takes
+     */
+    private void requireSameValues(ImportOptions options, SortedMap<String, @Nullable String> inFile,
+            SortedMap<String, @Nullable String> imported, ApplicationFile asRead) {
+        SortedMap<String, @Nullable String> read = asRead.stored(inFile, names::isSecret);
+        List<String> different = Stream.concat(imported.keySet().stream(), read.keySet().stream()).distinct().sorted()
+                .filter(it -> !Objects.equals(imported.get(it), read.get(it)) && options.covers(it)
+                        && client.validator().canStore(it))
+                .map(it -> Name.of(it).withoutProfile()).toList();
+        if (!different.isEmpty()) {
+            String profiles = Checks.printable(String.join(",", asRead.profiles()));
+            throw Problem.invalid("profile", "is required, because running instances have the profile " + profiles
+                    + ". They read other values from this file than those for prod: "
+                    + PropertyName.shortened(different, it -> it)
+                    + ". Add profile=" + profiles + ", or profile=prod if you want the values for prod");
+        }
     }
 
     /**
@@ -272,7 +307,7 @@ public final class PropertyFiles {
                     && outcome.results().stream().anyMatch(it -> names.needsApproval(it.name()))) {
                 view.put("needsApproval", true);
             }
-            writeResponses.addChanges(view, outcome.results().stream().filter(it -> !confirmed.contains(it.name()))
+            writeResponses.addChanges(request, view, outcome.results().stream().filter(it -> !confirmed.contains(it.name()))
                     .map(it -> new PropertyChange(it.name(), draft.before().get(it.name()).orElse(null), it.property()))
                     .toList(), written.verdicts());
         }

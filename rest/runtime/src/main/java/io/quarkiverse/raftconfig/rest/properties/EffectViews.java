@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
+import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.properties.name.Name;
@@ -32,9 +35,13 @@ import io.quarkiverse.raftconfig.writes.ApplicationChecks;
  * Shows which applications use a property, and when.
  *
  * @param build of the application on this node
+ * @param caveats of all running builds
  */
-public record EffectViews(Usages usages, ApplicationChecks values, Build build) {
+public record EffectViews(Usages usages, ApplicationChecks values, Build build,
+        Supplier<SortedMap<Build, Caveats>> caveats) {
 
+    private static final String HOW_TO_REPLACE = "The application merges the elements of the store with those that it was deployed "
+            + "with. To replace a whole list, store it as one value with commas. Otherwise remove these elements from its file";
     /** Stands for the new value of a secret. Otherwise a dry run would show whether a guessed value is correct. */
     private static final String UNKNOWN = "\0unknown";
     /** The usage that says most about a change comes first. */
@@ -52,6 +59,9 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build) 
             view.put("didYouMean", usage.didYouMean());
         }
         addIfAny(view, "keptBy", usage.keptBy());
+        if (!usage.remaining().isEmpty()) {
+            addIfAny(view.putObject("remaining").put("advice", HOW_TO_REPLACE), "elements", usage.remaining());
+        }
         Usage.Shadow shadow = usage.shadowedBy();
         if (shadow != null) {
             Views.addShadow(view, new Shadows.Winner(shadow.name(), shadow.source(), shadow.ordinal()));
@@ -88,8 +98,9 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build) 
          */
         public void add(ObjectNode view, String name, Shadows.@Nullable Winner winner) {
             SortedMap<Build, Usage> all = new TreeMap<>();
-            verdicts.findings(name).forEach((other, finding) -> all.put(other, finding.usage()));
-            Usage here = values.isOfAnotherApplication(name) ? Usage.UNUSED : usages.of(name, this::after, winner);
+            verdicts.findings(name).forEach((other, finding) -> all.put(other, onAllInstances(other, name, finding.usage())));
+            Usage here = values.isOfAnotherApplication(name) ? Usage.UNUSED
+                    : onAllInstances(build, name, usages.of(name, this::after, winner));
             Usage elsewhere = all.values().stream().min(SOONEST).orElse(here);
             if (usages.uses().isOfInactiveProfile(name)) {
                 EffectViews.add(view, elsewhere, all.isEmpty() && verdicts.withProfileOf(name).isEmpty());
@@ -99,9 +110,17 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build) 
                 EffectViews.add(view, isOnlyElsewhere ? elsewhere : here, false);
                 all.put(build, here);
             }
+            if (view.path("effect").asText().equals(Effect.UNUSED.toString()) && !verdicts.silentAbout(name).isEmpty()) {
+                view.put("effect", "unknown");
+            }
             if (verdicts.byBuild() != null) {
                 addUsers(view.putArray("usedBy"), all);
             }
+        }
+
+        private Usage onAllInstances(Build of, String name, Usage ofOne) {
+            Caveats announced = caveats.get().get(of);
+            return announced == null ? ofOne : ofOne.heldBy(announced.placesThatHold(name));
         }
 
         /** What the application on this node would get for {@code property} after the write. */
@@ -109,8 +128,12 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build) 
             return usages.shadows().winnerIn(after(), property, Name.of(property.name()).withoutProfile());
         }
 
+        List<Build> buildsWithProfileOf(String name) {
+            return verdicts.withProfileOf(name);
+        }
+
         /** Most writes never need it. */
-        private HypotheticalState after() {
+        HypotheticalState after() {
             if (after == null) {
                 List<Change> changes = new ArrayList<>();
                 written.forEach((name, property) -> changes.add(new Change(name,

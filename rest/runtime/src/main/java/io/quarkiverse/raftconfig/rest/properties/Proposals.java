@@ -104,7 +104,7 @@ public final class Proposals {
             checks.knownFields(call.json(), "");
         }
         Long named = checks.revision("revision", revision);
-        WriteRequest request = WriteRequest.of(call, "dryRun", "await");
+        WriteRequest request = WriteRequest.of(call, "dryRun", "await", "unchecked", "unreadable");
         request.rejectIfNoneMatch(checks);
         String leaveOut = call.get("leaveOut");
         boolean acceptsUnjudged = call.oneOf("unjudged", "accept") != null;

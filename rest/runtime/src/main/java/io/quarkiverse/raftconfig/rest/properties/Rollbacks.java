@@ -37,7 +37,7 @@ public final class Rollbacks {
     public Uni<ResponseBuilder> rollBack(Call call) {
         ObjectNode body = call.json();
         Checks checks = call.checks();
-        WriteRequest request = WriteRequest.of(call, "dryRun", "await", "approval", "comment");
+        WriteRequest request = WriteRequest.of(call, "dryRun", "await", "approval", "comment", "unchecked", "unreadable");
         request.rejectIfNoneMatch(checks);
         checks.knownFields(body, "", "comment", "prefix", "toRevision");
         if (!Json.isNumber(body.path("toRevision"), 0)) {
@@ -65,7 +65,7 @@ public final class Rollbacks {
         Outcome.RolledBack outcome = written.rollback();
         ObjectNode view = Json.object().put("revision", outcome.revision()).put("toRevision", toRevision);
         if (written.rolledBack() != null) {
-            writeResponses.addChanges(view, written.rolledBack(), written.verdicts());
+            writeResponses.addChanges(request, view, written.rolledBack(), written.verdicts());
         }
         NameRules names = client.validator().names();
         for (PlanEvent event : written.plans()) {

@@ -1,9 +1,11 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,7 @@ import io.quarkiverse.raftconfig.writes.Write;
  *
  * @param skipsApproval whether an administrator leaves out the approval that {@code names.approval} requires
  * @param skipsTrial whether an administrator leaves out the trial that {@code names.trial} requires
- * @param acceptsUnknown whether to store own names of another application that it does not know
+ * @param options say what to do if another application does not know, check or decrypt a value
  * @param awaitsMembers whether to wait for the members, and report which ones have applied the write
  * @param comment why the change is made, unless the body says it
  * @param trial of the new values; null to write them at once
@@ -36,23 +38,27 @@ import io.quarkiverse.raftconfig.writes.Write;
  * @param isForNew whether the write is only for a property that does not exist ({@code If-None-Match: *})
  */
 public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, boolean skipsApproval, boolean skipsTrial,
-        boolean acceptsUnknown,
+        Set<Write.Option> options,
         @Nullable String comment, Timeout timeout, @Nullable TrialReport trial, Schedule schedule, @Nullable Long ifMatch,
         boolean isForNew, @Nullable String idempotencyKey) {
 
     /** The parameters of a write whose new values instances can try first. */
-    static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "unknown", "trial" };
+    static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "unknown", "unchecked", "unreadable", "trial" };
     /** Those of an import, which can also answer in plain text. */
-    private static final String[] IMPORT = { "dryRun", "await", "approval", "comment", "unknown", "trial", "text" };
+    private static final String[] IMPORT = triableAnd("text");
     /** The parameters of a write that can also begin and end later. */
-    static final String[] PLANNABLE = { "dryRun", "await", "approval", "comment", "unknown", "trial", "at" };
+    static final String[] PLANNABLE = triableAnd("at");
 
     private static final long ANY = -1;
     private static final Pattern IDEMPOTENCY_KEY = Pattern.compile("[ -~]{1,255}");
 
+    private static String[] triableAnd(String parameter) {
+        return Stream.concat(Stream.of(TRIABLE), Stream.of(parameter)).toArray(String[]::new);
+    }
+
     /** A dry run without conditions. */
     static WriteRequest rehearsal(TimeLimits limits) {
-        return new WriteRequest(new Caller("", Rights.ALL, null), true, false, false, false, false, null,
+        return new WriteRequest(new Caller("", Rights.ALL, null), true, false, false, false, Set.of(), null,
                 new Timeout(limits.request(), System.nanoTime()), null, Schedule.NOW, null, false, null);
     }
 
@@ -81,11 +87,26 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
                 supported.contains("await") && call.oneOf("await", "applied") != null,
                 supported.contains("approval") && call.oneOf("approval", "none") != null,
                 supported.contains("trial") && "none".equals(call.get("trial")),
-                supported.contains("unknown") && call.oneOf("unknown", "accept") != null,
+                options(call, supported),
                 supported.contains("comment") ? checks.comment(call.get("comment")) : null, call.timeout(), trial,
                 supported.contains("at") ? schedule(call, trial) : Schedule.NOW, ifMatch, noneMatch != null,
                 // Different callers can use the same key without a conflict.
                 key == null ? null : StampedCommand.keyOf(Caller.of(call).name(), key));
+    }
+
+    private static Set<Write.Option> options(Call call, Set<String> supported) {
+        Set<Write.Option> options = EnumSet.noneOf(Write.Option.class);
+        if (supported.contains("unknown") && call.oneOf("unknown", "accept") != null) {
+            options.add(Write.Option.ACCEPTS_UNKNOWN);
+        }
+        if (supported.contains("unreadable") && call.oneOf("unreadable", "accept") != null) {
+            options.add(Write.Option.ACCEPTS_UNREADABLE);
+        }
+        String unchecked = supported.contains("unchecked") ? call.oneOf("unchecked", "accept", "reject") : null;
+        if (unchecked != null) {
+            options.add(unchecked.equals("accept") ? Write.Option.ACCEPTS_UNCHECKED : Write.Option.REJECTS_UNCHECKED);
+        }
+        return options;
     }
 
     private static @Nullable TrialReport trial(Call call, boolean isDryRun, boolean offersText) {
@@ -126,7 +147,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
 
     /** The same request, with the trial and the times of a proposal that it approves. */
     WriteRequest with(@Nullable TrialReport newTrial, Schedule newSchedule) {
-        return new WriteRequest(caller, isDryRun, awaitsMembers, skipsApproval, skipsTrial, acceptsUnknown, comment, timeout,
+        return new WriteRequest(caller, isDryRun, awaitsMembers, skipsApproval, skipsTrial, options, comment, timeout,
                 newTrial,
                 newSchedule, ifMatch, isForNew, idempotencyKey);
     }
@@ -137,7 +158,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
                 .tried(trial == null ? null : trial.trial())
                 .with(Write.Option.DRY_RUN, isDryRun)
                 .with(Write.Option.WITHOUT_TRIAL, skipsTrial)
-                .with(Write.Option.ACCEPTS_UNKNOWN, acceptsUnknown)
+                .with(options)
                 .with(Write.Option.WITHOUT_APPROVAL, skipsApproval)
                 .with(Write.Option.UNCONDITIONAL, ifMatch == null && !isForNew);
     }

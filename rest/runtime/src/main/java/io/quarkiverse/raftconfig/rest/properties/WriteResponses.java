@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import org.jspecify.annotations.Nullable;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -20,6 +22,7 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.node.Cluster;
@@ -55,6 +58,8 @@ public final class WriteResponses {
     private final Node node;
     private final ConfigClient client;
     private final EffectViews effects;
+    private final HiddenValues hidden;
+    private final Build build;
     private final WriteValidator validator;
     private final NameRules names;
     private final Shadows shadows;
@@ -65,7 +70,9 @@ public final class WriteResponses {
         this.validator = client.validator();
         this.names = validator.names();
         this.shadows = usages.shadows();
-        this.effects = new EffectViews(usages, validator.values(), build);
+        this.effects = new EffectViews(usages, validator.values(), build, node::caveats);
+        this.hidden = new HiddenValues(node, names);
+        this.build = build;
     }
 
     /** The result of a write of one property. */
@@ -92,6 +99,9 @@ public final class WriteResponses {
         }
         ObjectNode view = withEffect(property == null ? Views.removal(result.name(), revision, result.existed())
                 : Views.property(property, names), result.name(), write, winner);
+        if (property != null) {
+            addHidden(request, view, result.name(), write);
+        }
         PlannedChange planned = state.planOf(result.name());
         if (planned != null && planned.revision() == revision) {
             view.set("planned", Views.planned(planned, names));
@@ -99,16 +109,25 @@ public final class WriteResponses {
         return view;
     }
 
-    public void addChanges(ObjectNode view, Collection<PropertyChange> changes, Verdicts verdicts) {
+    public void addChanges(WriteRequest request, ObjectNode view, Collection<PropertyChange> changes, Verdicts verdicts) {
         Map<String, @Nullable Property> values = new HashMap<>();
         changes.forEach(it -> values.put(it.name(), it.after()));
         EffectViews.OfWrite write = effects.of(values, verdicts);
         ArrayNode list = view.putArray("changes");
         for (PropertyChange change : changes) {
             Property property = change.after();
-            list.add(withEffect(Views.change(change, names), change.name(), write,
-                    property == null ? null : write.winner(property)));
+            ObjectNode item = withEffect(Views.change(change, names), change.name(), write,
+                    property == null ? null : write.winner(property));
+            if (property != null) {
+                addHidden(request, item, change.name(), write);
+            }
+            list.add(item);
         }
+    }
+
+    private void addHidden(WriteRequest request, ObjectNode view, String name, EffectViews.OfWrite write) {
+        hidden.add(view, name, write::after, Stream.concat(Stream.of(build), write.buildsWithProfileOf(name).stream()).toList(),
+                request.caller().rights());
     }
 
     private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write, Shadows.@Nullable Winner winner) {
@@ -132,7 +151,18 @@ public final class WriteResponses {
     /** The response to a write that waits for an approval. */
     public Uni<ResponseBuilder> proposed(WriteRequest request, Written written, ObjectNode view) {
         Proposal proposal = Objects.requireNonNull(written.proposal());
-        view.set("proposal", Views.proposal(proposal, node.state().visible(), names));
+        VisibleState state = node.state().visible();
+        ObjectNode proposed = Views.proposal(proposal, state, names);
+        Map<String, @Nullable Property> values = new HashMap<>();
+        state.differenceOf(proposal).changes().forEach(it -> values.put(it.name(), it.after()));
+        EffectViews.OfWrite write = effects.of(values, written.verdicts());
+        for (JsonNode change : proposed.path("changes")) {
+            String name = change.path("name").asText();
+            if (values.get(name) != null) {
+                addHidden(request, (ObjectNode) change, name, write);
+            }
+        }
+        view.set("proposal", proposed);
         return response(request, written, 202, proposal.revision(), view).map(it -> it.header("ETag", null));
     }
 
@@ -177,6 +207,8 @@ public final class WriteResponses {
                         view.putObject("followers").put("count", it.followers()).put("behind", it.behind())
                                 .put("lost", it.lost());
                     }
+                    it.stuck().forEach(stuck -> addRejection(view, stuck.node(),
+                            stuck.application(), stuck.failed(), stuck.names(), request.caller()));
                     return view;
                 });
     }
@@ -213,13 +245,20 @@ public final class WriteResponses {
      * If a request has changed nothing, the revision is that of another write, perhaps of names that the caller may not read.
      */
     private static void addRejections(ObjectNode view, NodeId node, List<RejectedValues> rejected, Caller caller) {
-        for (RejectedValues place : rejected) {
-            List<String> readable = place.names().stream().filter(it -> caller.rights().cover(Right.READ, it)).toList();
-            if (!readable.isEmpty()) {
-                ObjectNode entry = view.withArray("rejectedBy").addObject().put("node", node.value())
-                        .put("place", place.place()).put("reason", place.reason());
-                readable.forEach(entry.putArray("names")::add);
+        rejected.forEach(
+                it -> addRejection(view, node.value(), null, new FailedPlace(it.place(), it.reason()), it.names(), caller));
+    }
+
+    /** @param application of a follower; null for a member, and for this node */
+    private static void addRejection(ObjectNode view, String node, @Nullable String application, FailedPlace failed,
+            Collection<String> names, Caller caller) {
+        List<String> readable = names.stream().filter(it -> caller.rights().cover(Right.READ, it)).toList();
+        if (!readable.isEmpty()) {
+            ObjectNode entry = view.withArray("rejectedBy").addObject().put("node", node);
+            if (application != null) {
+                entry.put("application", application);
             }
+            readable.forEach(entry.put("place", failed.place()).put("reason", failed.reason()).putArray("names")::add);
         }
     }
 }

@@ -9,6 +9,8 @@ const ATTEMPTS = 4;
 /** A node that runs answers much earlier, if only that it can't do something now. */
 const ANSWER_MILLIS_MAX = 15_000;
 const RETRIED = new Set([429, 503, 504]);
+/** The writes that applications check. */
+const CHECKED = /^(transactions|properties|import|rollbacks|proposals\/\d+\/approval)$/;
 
 /** An error response (RFC 9457). */
 export class Problem extends Error {
@@ -21,6 +23,8 @@ export class Problem extends Error {
         this.type = String(body.type).split(':').at(-1) ?? '';
         /** @type {{ field: string, message: string }[]} */
         this.violations = body.violations ?? [];
+        /** @type {string[]} the applications that have not checked a write */
+        this.unchecked = body.unchecked ?? [];
     }
 }
 
@@ -54,7 +58,10 @@ export class OtherUser extends Error {}
  * @param {unknown} failure
  */
 export function isTemporary(failure) {
-    return failure instanceof Unreachable || (failure instanceof Problem && RETRIED.has(failure.status));
+    return (
+        failure instanceof Unreachable ||
+        (failure instanceof Problem && RETRIED.has(failure.status) && failure.type !== 'unchecked')
+    );
 }
 
 /**
@@ -70,6 +77,14 @@ export class Api {
     #token = null;
     /** @type {string | undefined} the user that the page shows */
     user;
+
+    /** @type {(applications: string[]) => Promise<boolean>} */
+    #maySaveUnchecked;
+
+    /** @param {(applications: string[]) => Promise<boolean>} maySaveUnchecked asks the user */
+    constructor(maySaveUnchecked) {
+        this.#maySaveUnchecked = maySaveUnchecked;
+    }
 
     /** @param {string} token */
     logIn(token) {
@@ -116,7 +131,41 @@ export class Api {
      * @param {Options} [options]
      * @returns {Promise<any>} the body, as JSON
      */
-    async ask(method, path, options = {}) {
+    ask(method, path, options = {}) {
+        return method !== 'GET' && CHECKED.test(path)
+            ? this.checked(options, (sent) => this.#ask(method, path, sent))
+            : this.#ask(method, path, options);
+    }
+
+    /**
+     * Makes a write that applications check. If one does not, the user decides.
+     *
+     * @param {Options} options
+     * @param {(options: Options) => Promise<any>} send
+     */
+    async checked(options, send) {
+        const sendWith = (/** @type {string} */ unchecked) => send({ ...options, query: { ...options.query, unchecked } });
+        try {
+            return await sendWith(options.query?.dryRun ? 'accept' : 'reject');
+        } catch (failure) {
+            if (!(failure instanceof Problem)) {
+                throw failure;
+            } else if (failure.violations.some(({ field }) => field === 'unchecked') && failure.status === 400) {
+                // During an update, a node with an earlier version does not know the parameter.
+                return send(options);
+            } else if (failure.type === 'unchecked' && (await this.#maySaveUnchecked(failure.unchecked))) {
+                return sendWith('accept');
+            }
+            throw failure;
+        }
+    }
+
+    /**
+     * @param {string} method
+     * @param {string} path
+     * @param {Options} options
+     */
+    async #ask(method, path, options) {
         const failed = (/** @type {unknown} */ cause) => new Unreachable(cause, method !== 'GET' && !options.query?.dryRun);
         const hanging = new AbortController();
         // Sending a file may take long.

@@ -24,13 +24,14 @@ import { Rollbacks } from './rollbacks.js';
 import { Session } from './session.js';
 import { language, t } from './texts.js';
 import { followTranslations } from './translations.js';
+import { UncheckedQuestion } from './unchecked.js';
 import { make } from './writes.js';
 
 const TOAST_MILLIS = 10_000;
 
 /** Connects the parts of the console, and has what they share. */
 export class App {
-    api = new Api();
+    api = new Api((applications) => this.#unchecked.ask(applications));
     properties = new Properties();
     applications = new Applications(this);
     choice = new Choice(this);
@@ -48,6 +49,7 @@ export class App {
 
     #files = new Files(this);
     #news = new News(this);
+    #unchecked = new UncheckedQuestion(this);
     #overview = new Overview(this);
     /** @type {string | undefined} the page without an address. It is chosen once, so that it never changes under the user */
     #home;
@@ -225,6 +227,9 @@ export class App {
             this.say(text);
             return text;
         }
+        if (failure instanceof Problem && failure.type === 'unchecked') {
+            return `${t('unchecked', { applications: failure.unchecked.join(', ') })} ${t('nothingSaved')}`;
+        }
         if (failure instanceof Problem) {
             return failure.type === 'no-leader' ? t('noLeader') : phrase(failure.message);
         }
@@ -356,7 +361,7 @@ export class App {
                             : nothing}
                     </p>
                 </div>
-                ${this.#footer()} ${this.review.render()}
+                ${this.#footer()} ${this.review.render()} ${this.#unchecked.render()}
             </div>`;
     }
 

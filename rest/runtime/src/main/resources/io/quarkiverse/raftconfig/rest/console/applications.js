@@ -16,6 +16,7 @@ import { Part } from './part.js';
  * @property {{ instances: number, nodes: string[], names: string[] }} restartPending
  * @property {Failure[]} failed
  * @property {{ node: string, values: string }[]} [startupValues]
+ * @property {string[]} [warnings] about settings with which an instance may miss its values
  *
  * @typedef {object} Failure a bean or setting that can't use the present values
  * @property {string} place

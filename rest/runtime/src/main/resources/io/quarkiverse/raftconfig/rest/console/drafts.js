@@ -1,5 +1,5 @@
 import { isTemporary, Problem } from './api.js';
-import { missingChecks } from './effects.js';
+import { missingChecks, sideEffects } from './effects.js';
 import { Part } from './part.js';
 import { dateTime } from './parts.js';
 import { violations } from './problems.js';
@@ -168,16 +168,18 @@ export class Drafts extends Part {
     }
 
     /**
-     * @param {{ name: string, effect?: string, didYouMean?: string }} change
+     * @param {import('./effects.js').Checked & { effect?: string, didYouMean?: string }} change
      * @param {{ unchecked?: string[], partlyChecked?: string[] }} checked the other applications that have not made all checks
      */
-    #note({ name, effect, didYouMean }, checked) {
+    #note(change, checked) {
+        const { name, effect, didYouMean } = change;
         const { choice, properties, session } = this.app;
         const notes = [];
         // The page of the property says anyway when the application uses a change, and if it does not use a stored value.
         if (
             effect &&
             effect !== 'unused' &&
+            effect !== 'unknown' &&
             !properties.isUsed(name) &&
             properties.get(name).revision === 0 &&
             !choice.isShared
@@ -187,7 +189,7 @@ export class Drafts extends Part {
         if (didYouMean) {
             notes.push(t('didYouMean', { name: didYouMean }));
         }
-        return [...notes, ...missingChecks(checked)].join(' ');
+        return [...notes, ...sideEffects([change]), ...missingChecks(checked)].join(' ');
     }
 
     /**

@@ -13,6 +13,8 @@ import { visible } from './visible.js';
  * @property {string | null} value
  * @property {boolean} [masked]
  * @property {User[]} [usedBy]
+ * @property {{ name: string, value: string | null }[]} [hides] the shared properties behind an own one
+ * @property {{ elements: string[] }} [remaining] of its list, in the file of the application
  * @property {boolean} [needsApproval]
  * @property {boolean} [needsAdmin]
  *
@@ -54,6 +56,21 @@ export function effects(app, changes) {
               )}
           </ul>`
         : nothing;
+}
+
+/**
+ * The shared values that the changes hide, and the elements of lists that they don't remove.
+ *
+ * @param {Checked[]} changes
+ */
+export function sideEffects(changes) {
+    const elements = [...new Set(changes.flatMap(({ remaining }) => remaining?.elements ?? []))];
+    const shown = (/** @type {{ name: string, value: string | null }} */ { name, value }) =>
+        value === null ? name : `${name} (${value})`;
+    return [
+        ...changes.flatMap(({ name, hides }) => (hides ? t('hides', { name, shared: some(hides.map(shown)) }) : [])),
+        ...(elements.length ? [t('remaining', { elements: some(elements) })] : []),
+    ];
 }
 
 /**

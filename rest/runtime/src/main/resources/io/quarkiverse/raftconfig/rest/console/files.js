@@ -1,7 +1,7 @@
 import { html, nothing } from './lit/lit-html.js';
 import { Problem } from './api.js';
 import { now } from './clock.js';
-import { approvalNote, effects } from './effects.js';
+import { approvalNote, effects, sideEffects } from './effects.js';
 import { formatOf, lineHint } from './formats.js';
 import { Part } from './part.js';
 import { changeList, person, problem, some, time, whyField } from './parts.js';
@@ -326,7 +326,7 @@ export class Files extends Part {
                 : nothing}
             <h3>${changes.length ? t('importPreview', { n: changes.length }) : t('nothingDiffers')}</h3>
             ${this.#byHand(changes, drift, wanted.source ?? '')} ${changeList(changes)} ${effects(this.app, changes)}
-            ${approvalNote(changes)}
+            ${sideEffects(changes).map((text) => html`<p class="note">${visible(text)}</p>`)} ${approvalNote(changes)}
             ${skipped.length
                 ? html`<h3>${t('skipped')}</h3>
                       <ul>

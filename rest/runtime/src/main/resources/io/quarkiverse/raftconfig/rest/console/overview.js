@@ -61,6 +61,7 @@ export class Overview extends Part {
             builds.some((build) => build.failed.length) ? t('state.failed') : '',
             builds.some((build) => build.restartPending.instances) ? t('state.restart') : '',
             builds.some((build) => build.startupValues) ? t('state.startupValues') : '',
+            builds.some((build) => build.warnings) ? t('state.warnings') : '',
             lowestRevision < this.app.applications.settledRevision ? t('state.behind', { revision: lowestRevision }) : '',
         ].filter(Boolean);
     }
@@ -87,6 +88,11 @@ export class Overview extends Part {
                 ${t(troubled ? 'needAttention' : isFine ? fine : 'notAllKnown', { n: troubled })}
             </h2>
             ${gaps.map((text) => html`<p class="conflict">${text}</p>`)} ${failures.render(failures.all)}
+            ${applications.builds.flatMap(({ application, build }) =>
+                (build.warnings ?? []).map(
+                    (text) => html`<p class="conflict"><b translate="no">${visible(application)}</b>: ${visible(text)}</p>`,
+                ),
+            )}
             ${restarts.map(({ application, build }) => restart(application, build, properties))}
             ${proposals.section(proposals.all)}
             ${plans.length

@@ -46,6 +46,7 @@ export const texts = {
         'state.failed': 'has rejected a value',
         'state.restart': 'needs a restart',
         'state.startupValues': 'sees no changes',
+        'state.warnings': 'may lack its values',
         'state.behind': 'still at revision {revision}',
         someFailed: 'The application has rejected a value.',
         hasFailed: {
@@ -160,6 +161,12 @@ export const texts = {
         didYouMean: 'The application does not read this name. Did you mean {name}?',
         unchecked: 'Not checked, because there was no answer: {applications}.',
         partlyChecked: 'Only partly checked by: {applications}.',
+        uncheckedTitle: 'Save without a check?',
+        uncheckedRisk: 'If a value is wrong, the application may ignore it, or fail at its next start.',
+        saveUnchecked: 'Save unchecked',
+        hides: '{name} hides the shared value of {shared}.',
+        remaining:
+            'The application keeps {elements} from its own file. To replace a whole list, save it as one value with commas.',
 
         declared: 'In the application',
         undeclared: 'The application does not declare this name.',
@@ -525,6 +532,7 @@ export const texts = {
         'state.failed': 'hat einen Wert abgelehnt',
         'state.restart': 'braucht einen Neustart',
         'state.startupValues': 'sieht keine Änderungen',
+        'state.warnings': 'hat vielleicht nicht ihre Werte',
         'state.behind': 'noch bei Revision {revision}',
         someFailed: 'Die Anwendung hat einen Wert abgelehnt.',
         hasFailed: {
@@ -639,6 +647,12 @@ export const texts = {
         didYouMean: 'Die Anwendung liest diesen Namen nicht. Meinst du {name}?',
         unchecked: 'Nicht geprüft, weil keine Antwort kam: {applications}.',
         partlyChecked: 'Nur teilweise geprüft von: {applications}.',
+        uncheckedTitle: 'Ohne Prüfung speichern?',
+        uncheckedRisk: 'Ist ein Wert falsch, ignoriert die Anwendung ihn vielleicht, oder ihr nächster Start schlägt fehl.',
+        saveUnchecked: 'Ungeprüft speichern',
+        hides: '{name} verdeckt den gemeinsamen Wert von {shared}.',
+        remaining:
+            'Die Anwendung behält {elements} aus ihrer eigenen Datei. Um eine ganze Liste zu ersetzen, speichere sie als einen Wert mit Kommas.',
 
         declared: 'In der Anwendung',
         undeclared: 'Die Anwendung deklariert diesen Namen nicht.',

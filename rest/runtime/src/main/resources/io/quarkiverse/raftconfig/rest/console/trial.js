@@ -32,7 +32,18 @@ const STEPS = ['call', 'one', 'some', 'all'];
  * @param {Trial} trial
  * @returns {Promise<any>} the body of the response
  */
-export async function followTrial(api, method, path, options, { signal, progress, acceptsUnjudged }) {
+export function followTrial(api, method, path, options, trial) {
+    return api.checked(options, (sent) => follow(api, method, path, sent, trial));
+}
+
+/**
+ * @param {import('./api.js').Api} api
+ * @param {string} method
+ * @param {string} path
+ * @param {import('./api.js').Options} options
+ * @param {Trial} trial
+ */
+async function follow(api, method, path, options, { signal, progress, acceptsUnjudged }) {
     let endsAt = 0;
     const headers = { ...options.headers, Accept: 'text/event-stream' };
     const query = { ...options.query, unjudged: acceptsUnjudged ? 'accept' : undefined };

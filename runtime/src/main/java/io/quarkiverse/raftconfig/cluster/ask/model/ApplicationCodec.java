@@ -87,7 +87,7 @@ public final class ApplicationCodec {
     }
 
     private static Finding finding(ByteReader in) {
-        Usage usage = new Usage(constant(EFFECTS, in), places(in), places(in), in.optional(ApplicationCodec::text),
+        Usage usage = new Usage(constant(EFFECTS, in), texts(in), texts(in), in.optional(ApplicationCodec::text),
                 in.optional(from -> new Usage.Shadow(text(from), text(from), from.i32())));
         return new Finding(usage, in.flag(), in.optional(ApplicationCodec::text), in.optional(ApplicationCodec::text),
                 in.flag(), in.all(8, ApplicationCodec::failedPlace));
@@ -127,29 +127,66 @@ public final class ApplicationCodec {
         return new Outdated(in.natural(), map(in, ByteReader::string, ByteReader::natural));
     }
 
-    /** Whether {@code census} has values for the fields that version 2 appends. */
-    public static boolean isExtended(SortedMap<Build, Instances> census) {
+    public static void write(ByteWriter out, Caveats caveats) {
+        writeMap(out, caveats.held(), ByteWriter::string, ByteWriter::string);
+        out.all(caveats.keys(), ByteWriter::i32);
+    }
+
+    public static Caveats caveats(ByteReader in) {
+        return new Caveats(map(in, ByteReader::string, ByteReader::string), new TreeSet<>(in.all(4, ByteReader::i32)));
+    }
+
+    public static void write(ByteWriter out, StuckPlace stuck) {
+        out.string(stuck.node()).string(stuck.application()).field(stuck.failed(), ApplicationCodec::write)
+                .all(stuck.names(), ByteWriter::string);
+    }
+
+    public static StuckPlace stuckPlace(ByteReader in) {
+        return new StuckPlace(text(in), text(in), failedPlace(in), texts(in));
+    }
+
+    /** A finding can't get more fields, because others follow it. So this is appended to the whole answer. */
+    public static void writeRemaining(ByteWriter out, Verdict verdict) {
+        writeMap(out, verdict.remaining(), ByteWriter::string, (to, elements) -> to.all(elements, ByteWriter::string));
+    }
+
+    public static Verdict withRemaining(ByteReader in, Verdict verdict) {
+        return verdict.withRemaining(map(in, ByteReader::string, ApplicationCodec::texts));
+    }
+
+    /** The lowest version that has fields for all values of {@code census}. */
+    public static int version(SortedMap<Build, Instances> census) {
+        if (census.values().stream().anyMatch(instances -> !instances.warnings().isEmpty())) {
+            return 3;
+        }
         return census.values().stream()
-                .anyMatch(instances -> !instances.rejectedNames().isEmpty() || !instances.startupValues().isEmpty());
+                .anyMatch(instances -> !instances.rejectedNames().isEmpty() || !instances.startupValues().isEmpty()) ? 2 : 1;
     }
 
     public static void writeCensus(ByteWriter out, SortedMap<Build, Instances> census) {
         writeMap(out, census, ApplicationCodec::write, ApplicationCodec::write);
-        if (isExtended(census)) {
+        int version = version(census);
+        if (version >= 2) {
             for (Instances instances : census.values()) {
                 writeMap(out, instances.rejectedNames(), ApplicationCodec::write,
                         (to, names) -> to.all(names, ByteWriter::string));
                 writeMap(out, instances.startupValues(), ByteWriter::string, ByteWriter::string);
             }
         }
+        if (version >= 3) {
+            census.values().forEach(instances -> out.all(instances.warnings(), ByteWriter::string));
+        }
     }
 
-    public static SortedMap<Build, Instances> census(ByteReader in, boolean isExtended) {
+    public static SortedMap<Build, Instances> census(ByteReader in, int version) {
         SortedMap<Build, Instances> builds = map(in, ApplicationCodec::build, ApplicationCodec::instances);
-        if (isExtended) {
+        if (version >= 2) {
             builds.replaceAll((build, instances) -> instances.with(
                     map(in, ApplicationCodec::failedPlace, from -> from.all(4, ApplicationCodec::text)),
                     map(in, ApplicationCodec::text, ApplicationCodec::text)));
+        }
+        if (version >= 3) {
+            builds.replaceAll((build, instances) -> instances.withWarnings(texts(in)));
         }
         return builds;
     }
@@ -189,7 +226,7 @@ public final class ApplicationCodec {
         return all.get(code);
     }
 
-    private static List<String> places(ByteReader in) {
+    private static List<String> texts(ByteReader in) {
         return in.all(4, ApplicationCodec::text).stream().limit(PLACES_MAX).toList();
     }
 

@@ -19,6 +19,10 @@ public record Finding(Usage usage, boolean needsRestart, @Nullable String whyUnk
         rejectedBy = List.copyOf(rejectedBy);
     }
 
+    Finding with(Usage other) {
+        return new Finding(other, needsRestart, whyUnknown, whyUnused, isEffective, rejectedBy);
+    }
+
     /** Without the classes, sources and other names of the application. */
     Finding withoutDetails() {
         Usage.Shadow shadow = usage.shadowedBy();

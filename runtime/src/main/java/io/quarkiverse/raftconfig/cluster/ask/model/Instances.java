@@ -16,10 +16,11 @@ import java.util.stream.Stream;
  * @param failed on how many instances each place can't use the present values; the first {@link #LISTED_MAX}
  * @param rejectedNames for these places, the first {@link #LISTED_MAX} properties that they reject, without profiles
  * @param startupValues by node, its {@code startup.values} unless that is {@code all}; the first {@link #LISTED_MAX}
+ * @param warnings about settings with which an instance may miss its values; the first {@link #LISTED_MAX}
  */
 public record Instances(long count, long lowestRevision, Outdated outdated, List<String> outdatedNodes,
         SortedMap<FailedPlace, Long> failed, SortedMap<FailedPlace, List<String>> rejectedNames,
-        SortedMap<String, String> startupValues) {
+        SortedMap<String, String> startupValues, List<String> warnings) {
 
     static final int LISTED_MAX = 20;
 
@@ -30,13 +31,14 @@ public record Instances(long count, long lowestRevision, Outdated outdated, List
         rejectedNames.replaceAll((place, names) -> first(names));
         rejectedNames = first(rejectedNames);
         startupValues = first(startupValues);
+        warnings = first(warnings);
     }
 
     /** With what an earlier version reports. */
     Instances(long count, long lowestRevision, Outdated outdated, List<String> outdatedNodes,
             SortedMap<FailedPlace, Long> failed) {
-        this(count, lowestRevision, outdated, outdatedNodes, failed, Collections.emptySortedMap(),
-                Collections.emptySortedMap());
+        this(count, lowestRevision, outdated, outdatedNodes, failed, Collections.emptySortedMap(), Collections.emptySortedMap(),
+                List.of());
     }
 
     private static List<String> first(List<String> all) {
@@ -64,13 +66,17 @@ public record Instances(long count, long lowestRevision, Outdated outdated, List
     /** The same, with these {@link #rejectedNames} and {@link #startupValues}. */
     public Instances with(Map<FailedPlace, List<String>> names, Map<String, String> values) {
         return new Instances(count, lowestRevision, outdated, outdatedNodes, failed, new TreeMap<>(names),
-                new TreeMap<>(values));
+                new TreeMap<>(values), warnings);
+    }
+
+    public Instances withWarnings(List<String> texts) {
+        return new Instances(count, lowestRevision, outdated, outdatedNodes, failed, rejectedNames, startupValues, texts);
     }
 
     /** The same as a single instance. */
     public Instances single(long revision) {
         return one(outdatedNodes.stream().findFirst().orElse(""), revision, outdated.byName().keySet(), failed.keySet())
-                .with(rejectedNames, startupValues);
+                .with(rejectedNames, startupValues).withWarnings(warnings);
     }
 
     public Instances and(Instances other) {
@@ -81,7 +87,7 @@ public record Instances(long count, long lowestRevision, Outdated outdated, List
         SortedMap<String, String> values = new TreeMap<>(startupValues);
         values.putAll(other.startupValues);
         return new Instances(count + other.count, Math.min(lowestRevision, other.lowestRevision), outdated.and(other.outdated),
-                joined(outdatedNodes, other.outdatedNodes), both, names, values);
+                joined(outdatedNodes, other.outdatedNodes), both, names, values, joined(warnings, other.warnings));
     }
 
     private static List<String> joined(List<String> one, List<String> other) {

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.cluster.ask.model;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param ignoredBy the places that never get a stored value
  * @param didYouMean for an unused name, a similar one that the application uses
  * @param shadowedBy what the application gets instead; null if nothing overrides the property
+ * @param remaining the elements of its list or map that the application still gets from a lower source
  */
 public record Usage(Effect effect, List<String> keptBy, List<String> ignoredBy, @Nullable String didYouMean,
-        @Nullable Shadow shadowedBy) {
+        @Nullable Shadow shadowedBy, List<String> remaining) {
 
     public static final Usage UNUSED = of(Effect.UNUSED);
 
@@ -24,6 +26,13 @@ public record Usage(Effect effect, List<String> keptBy, List<String> ignoredBy, 
     public Usage {
         keptBy = List.copyOf(keptBy);
         ignoredBy = List.copyOf(ignoredBy);
+        remaining = List.copyOf(remaining);
+    }
+
+    /** Without remaining elements. */
+    public Usage(Effect effect, List<String> keptBy, List<String> ignoredBy, @Nullable String didYouMean,
+            @Nullable Shadow shadowedBy) {
+        this(effect, keptBy, ignoredBy, didYouMean, shadowedBy, List.of());
     }
 
     public static Usage of(Effect effect) {
@@ -32,5 +41,16 @@ public record Usage(Effect effect, List<String> keptBy, List<String> ignoredBy, 
 
     public boolean isUsed() {
         return effect != Effect.UNUSED;
+    }
+
+    public Usage withRemaining(List<String> elements) {
+        return new Usage(effect, keptBy, ignoredBy, didYouMean, shadowedBy, elements);
+    }
+
+    /** The usage by the whole build, if {@code places} hold the name on other instances. Then a restart wins. */
+    public Usage heldBy(List<String> places) {
+        return effect != Effect.LIVE || places.isEmpty() ? this
+                : new Usage(Effect.RESTART, Stream.concat(keptBy.stream(), places.stream()).distinct().sorted().toList(),
+                        ignoredBy, didYouMean, shadowedBy, remaining);
     }
 }

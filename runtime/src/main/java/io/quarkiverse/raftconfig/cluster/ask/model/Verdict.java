@@ -1,6 +1,8 @@
 package io.quarkiverse.raftconfig.cluster.ask.model;
 
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,6 +18,21 @@ public record Verdict(boolean isComplete, SortedMap<String, Finding> findings) {
 
     public Verdict {
         findings = Collections.unmodifiableSortedMap(new TreeMap<>(findings));
+    }
+
+    /** By name, the {@link Usage#remaining} elements, if there are any. */
+    public SortedMap<String, List<String>> remaining() {
+        SortedMap<String, List<String>> remaining = new TreeMap<>();
+        findings.forEach((name, finding) -> remaining.put(name, finding.usage().remaining()));
+        remaining.values().removeIf(List::isEmpty);
+        return remaining;
+    }
+
+    Verdict withRemaining(Map<String, List<String>> remaining) {
+        SortedMap<String, Finding> all = new TreeMap<>(findings);
+        remaining.forEach((name, elements) -> all.computeIfPresent(name,
+                (same, finding) -> finding.with(finding.usage().withRemaining(elements))));
+        return new Verdict(isComplete, all);
     }
 
     /** For a follower, which does not learn what other applications declare. */

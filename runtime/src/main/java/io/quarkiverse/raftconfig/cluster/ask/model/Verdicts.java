@@ -3,13 +3,17 @@ package io.quarkiverse.raftconfig.cluster.ask.model;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
  * What the other applications have said about a write.
@@ -78,5 +82,31 @@ public record Verdicts(List<Violation> violations, List<String> unchecked, List<
         String profile = Name.of(name).profile();
         return byBuild == null || profile == null ? List.of()
                 : byBuild.keySet().stream().filter(build -> build.has(profile)).toList();
+    }
+
+    /** The applications that may read {@code name}, and have not said how they use it. */
+    public SortedSet<String> silentAbout(String name) {
+        return missing(name, verdict -> verdict.findings().containsKey(name));
+    }
+
+    /** The applications that may read {@code name}, and have not made all their checks. */
+    public SortedSet<String> incompleteFor(String name) {
+        return missing(name, Verdict::isComplete);
+    }
+
+    /** An own name concerns only its application, so the start of another one does not count. */
+    private SortedSet<String> missing(String name, Predicate<Verdict> isEnough) {
+        String profile = Name.of(name).profile();
+        boolean isOwn = profile != null && PropertyName.canNameApplication(profile);
+        SortedSet<String> missing = new TreeSet<>(unchecked);
+        missing.removeIf(application -> isOwn && !application.equals(profile));
+        if (byBuild != null) {
+            byBuild.forEach((build, verdict) -> {
+                if (((profile != null && isOwn) ? build.has(profile) : build.mayRead(profile)) && !isEnough.test(verdict)) {
+                    missing.add(PropertyName.printable(build.application()));
+                }
+            });
+        }
+        return missing;
     }
 }

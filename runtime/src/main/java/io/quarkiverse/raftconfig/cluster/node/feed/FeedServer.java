@@ -20,6 +20,7 @@ import org.jboss.logging.Logger;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
@@ -48,7 +49,7 @@ final class FeedServer implements Followers {
     private final BiConsumer<FeedLink, FollowInput.Ask> questions;
     private final Map<Long, FeedLink> links = new ConcurrentSkipListMap<>();
     private final Alarm tick;
-    private final List<Wait> waits = new ArrayList<>();
+    private final List<AwaitedRevision> waits = new ArrayList<>();
     /** Questions to followers, by link and id. */
     private final Map<Ticket, Asked> asked = new HashMap<>();
     /** What to do with an answer during a trial, by link. */
@@ -62,10 +63,7 @@ final class FeedServer implements Followers {
     private volatile Frame.Report below = Frame.Report.NONE;
     private volatile Outdated outdated = Outdated.NONE;
     private volatile SortedSet<Build> builds = Collections.emptySortedSet();
-
-    private record Wait(long revision, SortedMap<Long, Frame.Report> followers, long deadlineMillis,
-            CompletableFuture<Reply.Awaited> answer) {
-    }
+    private volatile SortedMap<Build, Caveats> caveats = Collections.emptySortedMap();
 
     private record Asked(Question.Check question, long deadlineMillis, CompletableFuture<Reply> answer) {
     }
@@ -119,6 +117,8 @@ final class FeedServer implements Followers {
             questions.accept(link, question);
         } else if (frame instanceof Frame.Answer answer) {
             answered(new Ticket(number, answer.id()), answer.reply());
+            waits.forEach(it -> it.received(number, answer, link.mayServe()));
+            completeWaits();
         } else if (frame instanceof Frame.Tried answer) {
             Optional.ofNullable(tried.get(number)).ifPresent(it -> it.accept(answer));
         }
@@ -142,7 +142,7 @@ final class FeedServer implements Followers {
         links.forEach(this::serve);
         below = serving.census().total();
         outdated = serving.census().outdated();
-        waits.removeIf(this::isOver);
+        completeWaits();
         if (!links.isEmpty()) {
             tick.setToEarlierOf(loop.nowMillis() + (waits.isEmpty() ? TICK_MILLIS : TICK_MILLIS_WHILE_AWAITED));
         }
@@ -151,19 +151,16 @@ final class FeedServer implements Followers {
     /** Only now and then: a follower must not make the members announce builds all the time. */
     private void updateBuilds() {
         SortedSet<Build> now = serving.census().builds();
-        if (now != builds && !now.equals(builds)) {
+        SortedMap<Build, Caveats> caveatsNow = serving.census().caveats();
+        if (!now.equals(builds) || !caveatsNow.equals(caveats)) {
+            caveats = caveatsNow;
             builds = now;
             onNewBuilds.run();
         }
     }
 
-    private boolean isOver(Wait wait) {
-        Reply.Awaited now = serving.awaited(wait.revision, wait.followers);
-        boolean isOver = now.behind() == 0 || loop.nowMillis() >= wait.deadlineMillis || wait.answer.isDone();
-        if (isOver) {
-            wait.answer.complete(now);
-        }
-        return isOver;
+    private void completeWaits() {
+        waits.removeIf(it -> it.completeIfOver(loop.nowMillis()));
     }
 
     @Override
@@ -183,7 +180,7 @@ final class FeedServer implements Followers {
         }
         CompletableFuture<Reply.Awaited> answer = new CompletableFuture<>();
         loop.execute(() -> {
-            waits.add(new Wait(revision, serving.belowByLink(), loop.nowMillis() + timeoutMillis, answer));
+            waits.add(new AwaitedRevision(serving, ++lastQuestion, revision, loop.nowMillis(), timeoutMillis, answer));
             serveAll();
         });
         return answer;
@@ -192,6 +189,11 @@ final class FeedServer implements Followers {
     @Override
     public SortedSet<Build> builds() {
         return builds;
+    }
+
+    @Override
+    public SortedMap<Build, Caveats> caveats() {
+        return caveats;
     }
 
     @Override
@@ -278,6 +280,7 @@ final class FeedServer implements Followers {
         links.remove(number);
         tried.remove(number);
         serving.closed(number);
+        waits.forEach(it -> it.closed(number));
         // Another follower can answer what this one was asked.
         asked.keySet().stream().filter(it -> it.link() == number).toList()
                 .forEach(it -> ask(Objects.requireNonNull(asked.remove(it))));
@@ -287,7 +290,7 @@ final class FeedServer implements Followers {
     void stop() {
         stopped = true;
         tick.cancel();
-        waits.forEach(it -> it.answer.complete(serving.awaited(it.revision, it.followers)));
+        waits.forEach(AwaitedRevision::complete);
         List.copyOf(asked.keySet()).forEach(it -> answered(it, Application.NOT_CHECKED));
     }
 }

@@ -14,8 +14,11 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Applications;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects;
@@ -70,6 +73,7 @@ public final class FollowerNode implements Node {
     public static final char NAME_END = '/';
 
     private static final PublishedState EMPTY = new ConfigState().published();
+    private static final Reply.Awaited BEHIND = new Reply.Awaited(1, 1, 0);
     private static final String STOPPED = "this node has stopped";
 
     private final Identity unaffiliated;
@@ -78,6 +82,7 @@ public final class FollowerNode implements Node {
     private final Serving serving;
     private final FeedServer server;
     private final Sources sources;
+    private final FollowerLog log;
     private final Notifier notifier;
     private final Deadlines deadlines;
     private final StateWaits waits;
@@ -86,10 +91,12 @@ public final class FollowerNode implements Node {
     private final ParticipantHost participant;
     private final CompletableFuture<Void> firstState = new CompletableFuture<>();
     private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
+    private final CompletableFuture<Void> connected = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final long startedAtMillis;
     private @Nullable Following following;
     private @Nullable Application application;
+    private @Nullable Caveats caveats;
     private volatile @Nullable FeedStatus feedStatus;
     private volatile boolean stopping;
 
@@ -119,6 +126,7 @@ public final class FollowerNode implements Node {
         this.serving = new Serving(followersMax);
         this.server = new FeedServer(loop, serving, (link, question) -> step(question));
         this.sources = new Sources(loop, ports.transport(), this::step, this::asked);
+        this.log = new FollowerLog(self.value(), sources);
         this.questions = new Questions(loop, this::step);
         this.participant = new ParticipantHost(self.value(), unaffiliated.storageId().low(), loop);
         this.notifier = new Notifier(ports.lanes().notifier(), self);
@@ -157,10 +165,17 @@ public final class FollowerNode implements Node {
             show(kept);
         }
         following = new Following(settings, serving, random);
-        if (application != null) {
-            following.runs(application.build());
-        }
         questions.begin();
+        announce();
+    }
+
+    private void announce() {
+        if (following != null && application != null) {
+            following.runs(application.build());
+            if (caveats != null) {
+                following.reportCaveats(caveats);
+            }
+        }
         step(new FollowInput.TimePassed());
     }
 
@@ -174,7 +189,11 @@ public final class FollowerNode implements Node {
         FeedStatus now = current.feedStatus();
         if (now != null) {
             show(now);
+            if (current.hasSource() && isCurrent(now)) {
+                connected.complete(null);
+            }
         }
+        log.update(loop.nowMillis(), now, current.hasSource());
         for (FollowEffects.Answered answer : effects.answers()) {
             if (!questions.answered(answer)) {
                 serving.answer(answer.ticket(), answer.reply());
@@ -184,15 +203,41 @@ public final class FollowerNode implements Node {
         server.serveAll();
     }
 
-    /** Members ask whether an application can use new values, or let it try them: this one, and those that follow this node. */
+    /** Members ask about new values, or let applications try them: this one, and those that follow this node. */
     private void asked(FeedLink source, Frame frame) {
         if (frame instanceof Frame.Try request && following != null) {
             following.stay(loop.nowMillis());
             Packets.of(participant.onTry(request, server)).forEach(source::send);
         } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
-            CompletionStage<Reply> reply = Applications.answer(application, server, check, ask.timeoutMillis());
-            reply.thenAcceptAsync(it -> Packets.of(new Frame.Answer(ask.id(), it)).forEach(source::send), loop::execute);
+            answer(source, ask, Applications.answer(application, server, check, ask.timeoutMillis()));
+        } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Await await) {
+            long timeoutMillis = Question.Await.shorter(ask.timeoutMillis());
+            answer(source, ask, awaitHere(await.revision(), timeoutMillis)
+                    .thenCombine(server.await(await.revision(), timeoutMillis), Reply.Awaited::and));
         }
+    }
+
+    private void answer(FeedLink source, Frame.Ask ask, CompletionStage<? extends Reply> reply) {
+        reply.thenAcceptAsync(it -> Packets.of(new Frame.Answer(ask.id(), it)).forEach(source::send), loop::execute);
+    }
+
+    /** Completes when the application on this node uses {@code revision} or has failed to, or at the timeout. */
+    private CompletionStage<Reply.Awaited> awaitHere(long revision, long timeoutMillis) {
+        Application here = application;
+        CompletableFuture<Reply.Awaited> result = awaitRevision(revision, timeoutMillis)
+                .thenCompose(state -> here == null ? CompletableFuture.completedFuture(List.<StuckPlace> of())
+                        : stuckPlaces(here, revision))
+                .handle((stuck, failure) -> failure != null ? BEHIND : new Reply.Awaited(1, stuck.isEmpty() ? 0 : 1, 0, stuck))
+                .toCompletableFuture();
+        Loop.Timer timer = loop.schedule(timeoutMillis, () -> result.complete(BEHIND));
+        return result.whenComplete((awaited, failure) -> timer.cancel());
+    }
+
+    private CompletableFuture<List<StuckPlace>> stuckPlaces(Application here, long revision) {
+        return here.catchUpWith(revision).thenApply(rejected -> rejected.stream()
+                .map(it -> new StuckPlace(unaffiliated.nodeId().value(), here.build().application(),
+                        new FailedPlace(it.place(), it.reason()), List.copyOf(it.names())))
+                .toList());
     }
 
     @Override
@@ -200,10 +245,15 @@ public final class FollowerNode implements Node {
         participant.runs(application);
         loop.execute(() -> {
             this.application = application;
-            if (following != null) {
-                following.runs(application.build());
-                step(new FollowInput.TimePassed());
-            }
+            announce();
+        });
+    }
+
+    @Override
+    public void reportCaveats(Caveats own) {
+        loop.execute(() -> {
+            caveats = own;
+            announce();
         });
     }
 
@@ -251,7 +301,15 @@ public final class FollowerNode implements Node {
         return Math.max(0, loop.nowMillis() - (now == null ? startedAtMillis : now.confirmedAtMillis()));
     }
 
-    /** Whether a node has rejected the credentials of this one. Then the settings are wrong, and the store is not down. */
+    /** Completes when this node first follows a source that has the current values. A kept state is not enough. */
+    public CompletionStage<Void> connected() {
+        return connected;
+    }
+
+    /**
+     * Whether something has answered at an address, but can't be followed. Then the settings are wrong, and the store is not
+     * down.
+     */
     public boolean isRejected() {
         return sources.isRejected();
     }

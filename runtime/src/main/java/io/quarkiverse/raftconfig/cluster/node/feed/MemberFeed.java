@@ -84,6 +84,12 @@ public final class MemberFeed {
                 }
             }
         });
+        // Followers that wait for this member accept it only with a confirmed state.
+        var unused = node.caughtUp().thenRun(() -> Loop.unlessStopped(() -> loop.execute(() -> {
+            if (!closed) {
+                publish();
+            }
+        })));
         return CompletableFuture.runAsync(this::publish, loop::execute)
                 .thenCompose(published -> transport.open(server::accept));
     }
@@ -142,7 +148,8 @@ public final class MemberFeed {
         } else if (question instanceof Question.Read read) {
             return read(link, read, timeoutMillis);
         } else if (question instanceof Question.Await await) {
-            return node.awaitOnFollowers(await.revision(), Question.Await.shorter(timeoutMillis)).thenApply(awaited -> awaited);
+            return node.awaitOnFollowers(await.revision(), Question.Await.shorter(timeoutMillis))
+                    .thenApply(Reply.Awaited::withoutPlaces);
         }
         throw new AssertionError("unhandled question: " + question);
     }

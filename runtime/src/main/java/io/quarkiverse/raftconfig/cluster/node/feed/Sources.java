@@ -34,7 +34,7 @@ final class Sources {
     private final Set<Long> dialling = new HashSet<>();
     private final Map<Long, FeedLink> links = new HashMap<>();
     private volatile @Nullable String problem;
-    /** Why the credentials were rejected; null if they were not since the last connection. */
+    /** Why the address or the credentials are wrong; null if nothing has shown that since the last connection. */
     private volatile @Nullable String rejection;
 
     /** @param questions gets what sources ask or let this node try, and the link of the one that does */
@@ -49,6 +49,12 @@ final class Sources {
     String problem() {
         String why = isRejected() ? rejection : problem;
         return why == null ? "" : " (" + why + ")";
+    }
+
+    /** Why the last node that has answered can't be followed; null unless that is because of the settings. */
+    @Nullable
+    String rejection() {
+        return rejection;
     }
 
     /** From any thread. */
@@ -95,7 +101,8 @@ final class Sources {
                 rejection = unreachable.getMessage();
             }
             LOG.debugf(failure, "Did not reach source %d", number);
-            inputs.accept(new FollowInput.Closed(number));
+            boolean isDown = failure instanceof FeedTransport.UnreachableException unreachable && unreachable.isDown();
+            inputs.accept(isDown ? new FollowInput.Unreachable(number) : new FollowInput.Closed(number));
         } else if (!isWanted) {
             link.close();
         } else {

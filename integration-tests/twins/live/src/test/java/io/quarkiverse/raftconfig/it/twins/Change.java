@@ -27,7 +27,7 @@ record Change(String name, String values, Kind kind, String place) {
         KEPT_LATE,
         /** As {@link #SHARED}, with such a bean. */
         SHARED_LATE,
-        /** It follows until a bean that is created late copies it. */
+        /** It follows until a bean that is created late copies it, in a way that the build does not see. */
         COPIED_LATE,
         /** Not even a restart brings the stored value. */
         IGNORED;
@@ -81,7 +81,10 @@ record Change(String name, String values, Kind kind, String place) {
                 shared("quota.limit", "#", "Counter#limit"),
                 new Change("archive.days", "#", Kind.SHARED_LATE, "Archive#days"),
                 new Change("archive.folder", "text#", Kind.KEPT_LATE, "Archive#folder"),
-                new Change("maps.zoom", "#", Kind.COPIED_LATE, "Atlas"),
+                new Change("maps.zoom", "#", Kind.SHARED_LATE, "Atlas"),
+                new Change("maps.style", "text#", Kind.COPIED_LATE, "Atlas"),
+                new Change("legend.title", "text#", Kind.COPIED_LATE, "Atlas"),
+                new Change("compass.north", "text#", Kind.COPIED_LATE, "Atlas"),
                 // Caches
                 follows("rates.expiry", "#h"),
                 kept("prices.currency", "text#", "Prices"),

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
@@ -105,6 +106,14 @@ final class Twin implements AutoCloseable {
         HttpRequest.Builder request = request(API + "/properties/" + name + "?timeout=60s&" + parameters);
         return send(value == null ? request.DELETE()
                 : request.header("Content-Type", "text/plain").PUT(HttpRequest.BodyPublishers.ofString(value)));
+    }
+
+    /** Tries values until the result is cancelled. */
+    CompletableFuture<?> tryOut(Map<String, String> values) throws IOException {
+        return HTTP.sendAsync(request(API + "/properties?trial=600s").header("Content-Type", "application/merge-patch+json")
+                .header("Accept", "text/event-stream")
+                .method("PATCH", HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(values))).build(),
+                HttpResponse.BodyHandlers.discarding());
     }
 
     void letSourceFail(boolean fails) throws Exception {

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.it.twins;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -12,6 +13,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 import io.quarkus.runtime.StartupEvent;
@@ -60,6 +62,12 @@ class Readers implements Shapes {
     @Inject
     Maps maps;
 
+    @Inject
+    Legend legend;
+
+    @Inject
+    Compass compass;
+
     @Override
     public void behavior(Report report) {
         report.add("door.sign", door::sign);
@@ -72,6 +80,9 @@ class Readers implements Shapes {
         report.add("quota.limit", () -> quota.limit() + " and " + counter.limit());
         report.add("archive.days", quota::days);
         report.add("maps.zoom", maps::zoom);
+        report.add("maps.style", maps::style);
+        report.add("legend.title", legend::title);
+        report.add("compass.north", compass::north);
     }
 
     @Override
@@ -79,6 +90,9 @@ class Readers implements Shapes {
         report.add("archive.days", () -> quota.days() + " and " + archive.days());
         report.add("archive.folder", archive::folder);
         report.add("maps.zoom", () -> maps.zoom() + " and " + atlas.zoom());
+        report.add("maps.style", () -> maps.style() + " and " + atlas.style());
+        report.add("legend.title", () -> legend.title() + " and " + atlas.title());
+        report.add("compass.north", () -> compass.north() + " and " + atlas.north());
     }
 
     @Override
@@ -232,12 +246,40 @@ class Readers implements Shapes {
     @ConfigMapping(prefix = "maps")
     interface Maps {
         int zoom();
+
+        String style();
     }
 
-    /** It stays, and is created late. Until then, nothing shows that it copies from the mapping. */
+    @ApplicationScoped
+    static class Legend {
+        @ConfigProperty(name = "legend.title")
+        String title;
+
+        String title() {
+            return title;
+        }
+    }
+
+    @ApplicationScoped
+    static class Compass {
+        @ConfigProperty(name = "compass.north")
+        String north;
+
+        String north() {
+            return north;
+        }
+    }
+
+    /** It stays, and is created late. The build sees only that it copies the zoom. */
     @ApplicationScoped
     static class Atlas {
         private int zoom;
+        private String style = "";
+        private String title = "";
+        private String north = "";
+
+        @Inject
+        Legend legend;
 
         @Inject
         Maps maps;
@@ -245,6 +287,21 @@ class Readers implements Shapes {
         @PostConstruct
         void load() {
             zoom = maps.zoom();
+            style = Optional.of(maps).map(Maps::style).orElseThrow();
+            title = legend.title();
+            north = ConfigProvider.getConfig().getValue("compass.north", String.class);
+        }
+
+        String style() {
+            return style;
+        }
+
+        String title() {
+            return title;
+        }
+
+        String north() {
+            return north;
         }
 
         int zoom() {

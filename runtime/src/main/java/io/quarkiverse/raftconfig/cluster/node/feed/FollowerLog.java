@@ -1,0 +1,69 @@
+package io.quarkiverse.raftconfig.cluster.node.feed;
+
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+
+/**
+ * Logs one line when a running follower loses the store, is rejected, gets it back, or moves to another one. Lives on the loop.
+ */
+final class FollowerLog {
+    /** A move to another member and an election take less time. */
+    private static final long LOST_MILLIS = 5_000;
+
+    private final String nodeId;
+    private final Sources sources;
+    private @Nullable FeedStatus last;
+    /** Until then, the start of the node logs what it waits for. */
+    private boolean hasFollowed;
+    private boolean isLost;
+    private boolean isRejected;
+
+    FollowerLog(String nodeId, Sources sources) {
+        this.nodeId = nodeId;
+        this.sources = sources;
+    }
+
+    /**
+     * Called after each step.
+     *
+     * @param status null before the first state
+     */
+    void update(long now, @Nullable FeedStatus status, boolean hasSource) {
+        String rejection = sources.rejection();
+        if (rejection != null && !isRejected && !hasSource) {
+            isRejected = true;
+            RaftConfigLog.LOG.followerRejected(nodeId, rejection);
+        }
+        if (status == null) {
+            return;
+        }
+        logMove(last, status);
+        last = status;
+        boolean isConfirmed = now - status.confirmedAtMillis() <= LOST_MILLIS;
+        if (isConfirmed && hasSource) {
+            if (hasFollowed && (isLost || isRejected)) {
+                RaftConfigLog.LOG.storeIsBack(nodeId, status.state().revision());
+            }
+            hasFollowed = true;
+            isLost = false;
+            isRejected = false;
+        } else if (!isConfirmed && hasFollowed && !isLost && !isRejected) {
+            isLost = true;
+            RaftConfigLog.LOG.storeLost(nodeId, sources.problem(), status.state().revision());
+        }
+    }
+
+    private void logMove(@Nullable FeedStatus before, FeedStatus after) {
+        if (before == null || before.cluster().equals(after.cluster())) {
+            return;
+        }
+        Set<String> had = before.state().visible().table().properties().keySet();
+        Set<String> has = after.state().visible().table().properties().keySet();
+        RaftConfigLog.LOG.followsOtherCluster(nodeId, after.cluster().toString(), before.cluster().toString(),
+                had.stream().filter(name -> !has.contains(name)).count(), had.size());
+    }
+}

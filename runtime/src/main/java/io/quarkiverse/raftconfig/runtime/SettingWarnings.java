@@ -1,0 +1,73 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.runtime.settings.Settings;
+import io.quarkus.runtime.LaunchMode;
+
+/**
+ * Finds the settings with which an application starts and is ready, but probably lacks its values. Each cause is logged once,
+ * and shown in the list of applications. Thread-safe.
+ */
+final class SettingWarnings {
+    private final EmbeddedNode node;
+    private final String application;
+    private final List<String> profiles;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param application its name, from {@code application} or else from {@code quarkus.application.name}
+     * @param profiles whose stored properties it reads
+     */
+    SettingWarnings(EmbeddedNode node, String application, List<String> profiles) {
+        this.node = node;
+        this.application = application;
+        this.profiles = profiles;
+    }
+
+    /** The causes for the present state, for operators. Logs those that are new. */
+    List<String> find() {
+        List<String> causes = new ArrayList<>();
+        if (node.node().isFollower()) {
+            node.settings().given().unknown().forEach(setting -> causes.add("it ignores the unknown setting " + setting));
+            similarName().ifPresent(causes::add);
+        } else if (followsNobody()) {
+            causes.add("it has the name " + application + ", but " + key("follow") + " is "
+                    + (node.settings().given().areForOtherProfile("follow") ? "only set for another profile" : "not set")
+                    + ", so it is a cluster of its own. Set it to the address of the store. If this node is the store, confirm "
+                    + "that with " + key("members") + "=" + node.id() + "=localhost:7420");
+        }
+        causes.stream().filter(logged::add).forEach(cause -> RaftConfigLog.LOG.mayMissValues(node.id(), cause));
+        return causes;
+    }
+
+    /** Only another spelling counts. A name that differs by a letter may be that of another application. */
+    private Optional<String> similarName() {
+        SortedSet<String> stored = node.node().state().visible().profiles();
+        return stored.contains(application) && profiles.contains(application) ? Optional.empty()
+                : stored.stream().filter(it -> !profiles.contains(it) && letters(it).equals(letters(application))).findFirst()
+                        .map(meant -> "the store has properties for " + meant + ", but " + key("application") + " is "
+                                + node.settings().mapping().application().orElse("not set") + ". Set it to " + meant);
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
+    }
+
+    /** A name is for a store that several applications share. */
+    private boolean followsNobody() {
+        Settings settings = node.settings();
+        return settings.launchMode() == LaunchMode.NORMAL && settings.mapping().application().isPresent()
+                && settings.members().isEmpty() && settings.join().isEmpty() && settings.followersPort().isEmpty()
+                && node.status().membership().replicas().size() == 1;
+    }
+}

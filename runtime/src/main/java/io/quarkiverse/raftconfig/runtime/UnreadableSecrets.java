@@ -1,0 +1,121 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
+import io.quarkiverse.raftconfig.runtime.source.LivePart;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.Expressions;
+import io.smallrye.config.SecretKeys;
+
+/**
+ * The stored values that the application reads, but this node can't decrypt. Such a value must not give way to a lower source.
+ * A running instance keeps its last value and reports that, and a follower does not start. Thread-safe.
+ */
+final class UnreadableSecrets implements LivePart {
+    private final SourcePhase phase;
+    private final List<String> profiles;
+    private final Function<String, @Nullable ConfigValue> otherSources;
+    /** The stored properties of the revision in {@code startup.values}; empty if it names none. */
+    private final Collection<Property> pinned;
+    /** Those that the log has. Only the notifier thread changes it. */
+    private volatile Set<String> logged = Set.of();
+
+    /**
+     * @param profiles whose stored properties the application reads; the first one wins
+     * @param otherSources reads the configuration without the store
+     */
+    UnreadableSecrets(SourcePhase phase, List<String> profiles, Function<String, @Nullable ConfigValue> otherSources) {
+        this.phase = phase;
+        this.profiles = profiles;
+        this.otherSources = otherSources;
+        long revision = StartupValues.revision(phase.values().setting());
+        this.pinned = revision == 0 ? List.of() : phase.node().state().asOf(revision).properties().values();
+    }
+
+    /**
+     * A member starts anyway, because only running members can store a lost secret again.
+     *
+     * @throws ConfigurationException if this is a follower, and there is such a value
+     */
+    void requireNoneOnFollower() {
+        SortedMap<String, String> reasons = reasons(phase.values().state().get());
+        if (!reasons.isEmpty() && phase.node().isFollower()) {
+            throw new ConfigurationException("The application does not start, because it would use other values in place of "
+                    + "these stored secrets: " + PropertyName.shortened(reasons.keySet(), name -> name) + ". The first one "
+                    + reasons.get(reasons.firstKey()) + ".", Set.of(RaftConfigSettings.key("secrets.key")));
+        }
+    }
+
+    /** By stored name, why it can't be decrypted. */
+    private SortedMap<String, String> reasons(SeenState state) {
+        SortedMap<String, String> reasons = new TreeMap<>();
+        Stream.concat(
+                state.committed().unreadable().stream().flatMap(name -> Stream.ofNullable(phase.node().state().find(name))),
+                pinned.stream().filter(it -> !InternalNames.contain(it.name()) && state.find(it.name()) == null))
+                .filter(it -> wouldBeRead(it.name(), state))
+                .forEach(it -> reasons.put(it.name(), phase.embedded().encryption().whyUnreadable(it.value())));
+        return reasons;
+    }
+
+    /** Code may read any name later, but only one that is declared or deployed can get a wrong value. */
+    private boolean wouldBeRead(String name, SeenState state) {
+        String profile = Name.of(name).profile();
+        String plain = Name.of(name).withoutProfile();
+        if (!Name.of(name).isReadWith(profiles) || phase.embedded().nameRules().isProtected(name)
+                || profiles.stream().takeWhile(it -> !it.equals(profile))
+                        .anyMatch(stronger -> state.find(Name.withProfile(stronger, plain)) != null)) {
+            return false;
+        }
+        ConfigValue deployed = SecretKeys.doUnlocked(() -> Expressions.withoutExpansion(() -> otherSources.apply(plain)));
+        return (deployed != null && deployed.getValue() != null)
+                ? deployed.getConfigSourceOrdinal() <= phase.source().getOrdinal()
+                : !phase.schema().declarationsOf(plain).isEmpty() || phase.reads().names().contains(plain);
+    }
+
+    @Override
+    public CompletableFuture<Void> update(SeenState state) {
+        SortedMap<String, String> reasons = reasons(state);
+        reasons.forEach((name, reason) -> {
+            if (!logged.contains(name)) {
+                RaftConfigLog.LOG.keepsLastSecret(phase.embedded().id(), PropertyName.printable(name), reason);
+            }
+        });
+        logged = reasons.keySet();
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public boolean rereads(String name) {
+        return false;
+    }
+
+    @Override
+    public Stream<RejectedValues> rejections() {
+        Map<String, List<String>> names = new TreeMap<>();
+        reasons(phase.values().state().get()).forEach(
+                (name, reason) -> names.computeIfAbsent(reason, it -> new ArrayList<>()).add(Name.of(name).withoutProfile()));
+        return names.entrySet().stream()
+                .map(it -> new RejectedValues("the application", "a secret " + it.getKey(), it.getValue()));
+    }
+}

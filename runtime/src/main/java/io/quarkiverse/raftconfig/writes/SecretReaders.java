@@ -1,0 +1,89 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.secrets.ValueKey;
+import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/** Finds the running applications that read a secret, and could not decrypt it. May block. */
+record SecretReaders(Node node, WriteValidator validator) {
+    /** {@link Rule#READABLE_SECRETS}. */
+    void check(Write write, Basis basis, Verdicts verdicts) {
+        List<String> names = write.concerned().filter(it -> it.value() != null).map(Change::name)
+                .filter(validator.names()::isSecret).distinct().toList();
+        if (write.is(Write.Option.ACCEPTS_UNREADABLE)) {
+            write.rights().requireAdmin("a write with unreadable=accept");
+        } else if (!names.isEmpty() && write.target() instanceof Target.EarlierRevision earlier) {
+            Rejections.refuse(keysAt(earlier, basis).entrySet().stream()
+                    .flatMap(it -> withoutKey(it.getKey(), it.getValue(), verdicts).stream()).toList());
+        } else if (!names.isEmpty()) {
+            ValueKey key = validator.encryption().choose(basis.stored()).key();
+            Rejections.refuse(key == null ? List.of() : withoutKey(key.id(), names, verdicts));
+        }
+    }
+
+    /** A rollback brings values back as they were stored. Returns their names by the id of their key. */
+    private static SortedMap<Integer, SortedSet<String>> keysAt(Target.EarlierRevision earlier, Basis basis) {
+        SortedMap<Integer, SortedSet<String>> names = new TreeMap<>();
+        for (PropertyChange change : basis.stored().back(earlier.revision(), earlier.prefix(), basis.now())) {
+            EncryptedValue value = change.after() == null ? null : EncryptedValue.parse(change.after().value());
+            if (value != null && !Proposal.isStored(change.name())) {
+                names.computeIfAbsent(value.keyId(), id -> new TreeSet<>()).add(InternalNames.propertyOf(change.name()));
+            }
+        }
+        return names;
+    }
+
+    /** @param verdicts of the other applications about these {@code names} */
+    List<Violation> withoutKey(int keyId, Collection<String> names, Verdicts verdicts) {
+        List<Build> lacking = node.caveats().entrySet().stream().filter(it -> !it.getValue().keys().contains(keyId))
+                .map(Map.Entry::getKey).toList();
+        List<Violation> violations = new ArrayList<>();
+        for (String name : names) {
+            List<String> readers = lacking.stream().filter(build -> reads(build, name, verdicts)).map(Build::application)
+                    .distinct().toList();
+            if (!readers.isEmpty() && violations.size() < WriteValidator.IMPORT_VIOLATIONS_MAX) {
+                violations.add(new Violation(PropertyName.printable(name),
+                        "would be encrypted with the key " + EncryptedValue.hex(keyId)
+                                + ", which running instances of these applications lack: "
+                                + PropertyName.shortened(readers, it -> it)
+                                + ". Set quarkus.raft-config.secrets.key there, and restart them. An administrator can go on "
+                                + "anyway, with unreadable=accept"));
+            }
+        }
+        return violations;
+    }
+
+    /** A build that has not answered may read the name. So may one that owns it, by code that has not run yet. */
+    private boolean reads(Build build, String name, Verdicts verdicts) {
+        String profile = Name.of(name).profile();
+        if (!build.mayRead(profile)) {
+            return false;
+        } else if (build.application().equals(profile)) {
+            return true;
+        } else if (verdicts.byBuild() == null || !verdicts.byBuild().containsKey(build)) {
+            // It was not asked, because it is the build on this member.
+            return validator.values().whyUnused(name) == null;
+        }
+        Finding finding = verdicts.findings(name).get(build);
+        return finding == null || (finding.usage().isUsed() && finding.usage().shadowedBy() == null);
+    }
+}
