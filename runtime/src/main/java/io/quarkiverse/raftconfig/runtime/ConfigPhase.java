@@ -44,7 +44,8 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
         List<String> profiles = source.profiles(config);
         LiveParts parts = new LiveParts(state, profiles, sourcePhase.embedded()::onNotifier, liveValues,
                 new LogLevels(config, source),
-                new UnreadableSecrets(sourcePhase, profiles, name -> source.without(() -> config.getConfigValue(name))));
+                new UnreadableSecrets(sourcePhase, profiles, name -> source.without(() -> config.getConfigValue(name)),
+                        () -> config.getPropertyNames().iterator()));
         sourcePhase.afterEachChange(after -> {
             var unused = parts.update(after);
         });

@@ -72,7 +72,8 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
                 notMapped(context, schema).and(name -> !recipe.ignores(name)),
                 isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true));
         // Before any extension connects with a wrong password.
-        new UnreadableSecrets(sourcePhase, settings.profiles(context.getProfiles()), context::getValue).requireNoneOnFollower();
+        new UnreadableSecrets(sourcePhase, settings.profiles(context.getProfiles()), context::getValue, context::iterateNames)
+                .requireNoneOnFollower();
         node.enter(sourcePhase);
         RaftConfigSource source = sourcePhase.source();
         security.guardsAgainst(source);

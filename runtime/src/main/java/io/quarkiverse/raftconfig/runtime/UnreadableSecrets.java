@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.runtime;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,6 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,7 @@ import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.runtime.schema.References;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.LivePart;
@@ -36,6 +40,9 @@ final class UnreadableSecrets implements LivePart {
     private final SourcePhase phase;
     private final List<String> profiles;
     private final Function<String, @Nullable ConfigValue> otherSources;
+    private final Supplier<Iterator<String>> names;
+    /** Null until it is needed. */
+    private volatile @Nullable Set<String> referredToByDeployed;
     /** The stored properties of the revision in {@code startup.values}; empty if it names none. */
     private final Collection<Property> pinned;
     /** Those that the log has. Only the notifier thread changes it. */
@@ -44,11 +51,14 @@ final class UnreadableSecrets implements LivePart {
     /**
      * @param profiles whose stored properties the application reads; the first one wins
      * @param otherSources reads the configuration without the store
+     * @param names lists the properties of the configuration
      */
-    UnreadableSecrets(SourcePhase phase, List<String> profiles, Function<String, @Nullable ConfigValue> otherSources) {
+    UnreadableSecrets(SourcePhase phase, List<String> profiles, Function<String, @Nullable ConfigValue> otherSources,
+            Supplier<Iterator<String>> names) {
         this.phase = phase;
         this.profiles = profiles;
         this.otherSources = otherSources;
+        this.names = names;
         long revision = StartupValues.revision(phase.values().setting());
         this.pinned = revision == 0 ? List.of() : phase.node().state().asOf(revision).properties().values();
     }
@@ -78,7 +88,7 @@ final class UnreadableSecrets implements LivePart {
         return reasons;
     }
 
-    /** Code may read any name later, but only one that is declared or deployed can get a wrong value. */
+    /** Code may read any name later, but only one that is declared, deployed or referred to can get a wrong value. */
     private boolean wouldBeRead(String name, SeenState state) {
         String profile = Name.of(name).profile();
         String plain = Name.of(name).withoutProfile();
@@ -87,10 +97,35 @@ final class UnreadableSecrets implements LivePart {
                         .anyMatch(stronger -> state.find(Name.withProfile(stronger, plain)) != null)) {
             return false;
         }
-        ConfigValue deployed = SecretKeys.doUnlocked(() -> Expressions.withoutExpansion(() -> otherSources.apply(plain)));
+        ConfigValue deployed = deployed(plain);
         return (deployed != null && deployed.getValue() != null)
                 ? deployed.getConfigSourceOrdinal() <= phase.source().getOrdinal()
-                : !phase.schema().declarationsOf(plain).isEmpty() || phase.reads().names().contains(plain);
+                : !phase.schema().declarationsOf(plain).isEmpty() || phase.reads().names().contains(plain)
+                        || isReferredTo(plain, state);
+    }
+
+    private @Nullable ConfigValue deployed(String name) {
+        return SecretKeys.doUnlocked(() -> Expressions.withoutExpansion(() -> otherSources.apply(name)));
+    }
+
+    /** An expression such as <code>${db.password:none}</code> would give its default. */
+    private boolean isReferredTo(String plain, SeenState state) {
+        Set<String> ofDeployed = referredToByDeployed;
+        if (ofDeployed == null) {
+            List<String> all = new ArrayList<>();
+            names.get().forEachRemaining(all::add);
+            ofDeployed = referredTo(all.stream().filter(name -> Name.of(name).profile() == null)
+                    .flatMap(name -> Stream.ofNullable(deployed(name))).flatMap(it -> Stream.ofNullable(it.getValue())));
+            referredToByDeployed = ofDeployed;
+        }
+        return ofDeployed.contains(plain) || referredTo(state.properties().values().stream()
+                .filter(it -> it.value().contains(plain) && Name.of(it.name()).isReadWith(profiles)).map(Property::value))
+                .contains(plain);
+    }
+
+    private Set<String> referredTo(Stream<String> values) {
+        return values.filter(value -> value.contains("${")).flatMap(value -> References.in(value, this::deployed).stream())
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -112,10 +147,11 @@ final class UnreadableSecrets implements LivePart {
 
     @Override
     public Stream<RejectedValues> rejections() {
-        Map<String, List<String>> names = new TreeMap<>();
+        Map<String, List<String>> byReason = new TreeMap<>();
         reasons(phase.values().state().get()).forEach(
-                (name, reason) -> names.computeIfAbsent(reason, it -> new ArrayList<>()).add(Name.of(name).withoutProfile()));
-        return names.entrySet().stream()
+                (name, reason) -> byReason.computeIfAbsent(reason, it -> new ArrayList<>())
+                        .add(Name.of(name).withoutProfile()));
+        return byReason.entrySet().stream()
                 .map(it -> new RejectedValues("the application", "a secret " + it.getKey(), it.getValue()));
     }
 }

@@ -114,7 +114,7 @@ class WrongValuesIT {
         // when it was removed, then a rollback does not bring it back
         accepted(operator.patch("", "%orders." + PASSWORD));
         assertThat(rejected(store.ask(Cluster.START_TIMEOUT, "POST", API + "rollbacks",
-                "{\"toRevision\": " + written.path("revision") + "}", "Content-Type", "application/json")))
+                "{\"toRevision\": " + written.path("revision") + "}", "Content-Type", "application/json", "If-Match", "*")))
                 .contains("orders", "secrets.key");
     }
 
@@ -142,6 +142,17 @@ class WrongValuesIT {
         // until it is removed
         accepted(operator.patch("await=applied", "%orders." + PASSWORD));
         assertThat(password(orders)).isEqualTo("placeholder");
+    }
+
+    @Test
+    void aSecretInAnExpressionDoesNotGiveWayToItsDefault() {
+        JsonNode written = accepted(operator.patch("unreadable=accept&await=applied", "%orders.vault.password=canary"));
+        assertThat(written.path("rejectedBy").toString()).contains("orders-1", "vault.password");
+
+        Replica next = follower("orders", "orders-4");
+        next.start();
+        soon().until(() -> !next.isAlive());
+        assertThat(next.logTail(20)).contains("does not start", "%orders.vault.password");
     }
 
     @Test
@@ -295,7 +306,7 @@ class WrongValuesIT {
         follower.useApp(Path.of(ThreeReplicas.required("cluster.live")));
         follower.set(SETTING + "application", application);
         follower.set("quarkus.profile", "prod,eu");
-        follower.writeFile("config/application.properties", PASSWORD + "=placeholder");
+        follower.writeFile("config/application.properties", PASSWORD + "=placeholder\ntill.login=${vault.password:none}");
         return follower;
     }
 

@@ -350,6 +350,11 @@ class NamedApplicationTest {
         send("team", "a=all\n%prod.a=all\n%prod.quarkus.http.port=1", "&skip=refused").statusCode(200);
         send("team", "a=all\n%postgres.a=pg", "&profile=prod,postgres").statusCode(200);
         assertThat(values(store)).isEqualTo(Map.of("%orders.a", "pg"));
+
+        // A profile has the values of its parent.
+        send("team", "a=all\n%prod.a=prod\n%k8s.quarkus.config.profile.parent=prod", "&profile=k8s&skip=refused")
+                .statusCode(200);
+        assertThat(values(store)).isEqualTo(Map.of("%orders.a", "prod"));
     }
 
     @Test

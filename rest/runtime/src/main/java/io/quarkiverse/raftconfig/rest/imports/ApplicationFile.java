@@ -37,6 +37,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 record ApplicationFile(@Nullable String application, List<String> profiles, boolean namesProfiles) {
 
     private static final List<String> DEFAULT_PROFILES = List.of("prod");
+    private static final String PARENT = "quarkus.config.profile.parent";
 
     static ApplicationFile ofExport(Call call) {
         String application = call.get("application");
@@ -130,7 +131,10 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
                 stored.put(stored(name), value);
             }
         });
-        for (String profile : Stream.concat(profiles.stream(), Stream.of(application)).toList()) {
+        List<String> active = new ArrayList<>();
+        profiles.forEach(profile -> addWithParents(profile, values, active));
+        active.add(application);
+        for (String profile : active) {
             for (Map.Entry<String, @Nullable String> entry : values.entrySet()) {
                 Name name = Name.of(entry.getKey());
                 if (profile.equals(name.profile())) {
@@ -142,6 +146,15 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
             }
         }
         return stored;
+    }
+
+    /** As in Quarkus, a profile also has the values of the parent that the file gives it. */
+    private static void addWithParents(String profile, Map<String, @Nullable String> values, List<String> active) {
+        List<String> line = new ArrayList<>();
+        for (String next = profile; next != null && !line.contains(next); next = values.get(Name.withProfile(next, PARENT))) {
+            line.add(0, next);
+        }
+        line.stream().filter(it -> it.equals(profile) || !active.contains(it)).forEach(active::add);
     }
 
     /** A property below {@link #stored(String)}, with the name that it has in the file. */

@@ -189,9 +189,6 @@ public final class FollowerNode implements Node {
         FeedStatus now = current.feedStatus();
         if (now != null) {
             show(now);
-            if (current.hasSource() && isCurrent(now)) {
-                connected.complete(null);
-            }
         }
         log.update(loop.nowMillis(), now, current.hasSource());
         for (FollowEffects.Answered answer : effects.answers()) {
@@ -283,6 +280,10 @@ public final class FollowerNode implements Node {
             if (following != null) {
                 ports.keeper().changed(now);
             }
+        }
+        // First, because the start goes on with the first state, and logs whether it is confirmed.
+        if (following != null && following.hasSource() && isCurrent(now)) {
+            connected.complete(null);
         }
         firstState.complete(null);
         if (isCurrent(now)) {
