@@ -16,8 +16,7 @@ import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 
 /**
- * Whether a thread creates a bean that lasts until a restart. Such a bean must get no value of a trial, which may be taken
- * back.
+ * Whether a thread creates a bean that lasts until a restart. It must get no value that may be taken back.
  * <p>
  * Interceptors would miss injections, private producers, and all beans of an application without the setting {@code live}. So
  * this looks at the call stack. That is slow, but it happens only for reads of tried values. Thread-safe.

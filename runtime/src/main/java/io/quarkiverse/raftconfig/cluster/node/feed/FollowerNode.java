@@ -308,8 +308,7 @@ public final class FollowerNode implements Node {
     }
 
     /**
-     * Whether something has answered at an address, but can't be followed. Then the settings are wrong, and the store is not
-     * down.
+     * Whether something has answered at an address, but can't be followed. Then the settings are wrong.
      */
     public boolean isRejected() {
         return sources.isRejected();
