@@ -43,6 +43,8 @@ class ApiIT {
     static void configure(Cluster cluster) {
         // A leader must outlast a paused majority, a request that times out, and a stall.
         cluster.replicas().forEach(it -> it.set("quarkus.raft-config.election-timeout", "8s"));
+        // With a name, they expect other applications.
+        cluster.replicas().forEach(it -> it.set("quarkus.raft-config.application", "shop"));
     }
 
     @Test
@@ -183,6 +185,8 @@ class ApiIT {
         }
         problem(429, "too-many-requests",
                 client.send(Map.of("value", "1")).header("Idempotency-Key", "one more").put("/properties/it.b"));
+        problem(503, "unchecked",
+                client.send(Map.of("value", "1")).queryParam("unchecked", "reject").put("/properties/{name}", "%absent.a"));
         Map<String, String> many = new TreeMap<>();
         for (int i = 0; i < NarrowReplicas.PROPERTIES; i++) {
             many.put("it.many." + i, "1");

@@ -122,10 +122,11 @@ class LiveIT {
         assertThat(awaited(writer, "1s").getList("appliedOn")).containsExactlyInAnyOrder((Object[]) ids);
         members.forEach(it -> assertThat(it.get("/drawer").body()).isEqualTo("1000"));
 
-        // when it throws, then no member uses the write, and each names its bean
+        // when it throws, then no member uses the write, and each node names its bean
         JsonPath rejected = awaited(writer, THROWS);
         assertThat(rejected.getList("appliedOn")).isEmpty();
-        assertThat(rejected.getList("rejectedBy.node", String.class)).containsExactlyInAnyOrder(ids);
+        assertThat(rejected.getList("rejectedBy.node", String.class))
+                .containsExactlyInAnyOrderElementsOf(all.stream().map(Replica::id).toList());
         assertThat(rejected.getList("rejectedBy.place", String.class)).allMatch(it -> it.endsWith(".Drawer"));
         for (String id : ids) {
             JsonPath effective = Api.at(writer).get("/raft-config/v1/nodes/" + id + "/effective?prefix=" + OPENING).jsonPath();
