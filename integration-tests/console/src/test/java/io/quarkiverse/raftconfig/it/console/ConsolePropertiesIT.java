@@ -120,7 +120,7 @@ class ConsolePropertiesIT {
         Visitor alice = CONSOLE.visitor("alice");
         alice.select("slow.answer");
         List<Route> saves = new ArrayList<>();
-        alice.page().route("**/transactions", saves::add);
+        alice.page().route("**/transactions?unchecked=*", saves::add);
         alice.value().fill("second");
         alice.button("Save").click();
         alice.page().waitForCondition(() -> !saves.isEmpty());
