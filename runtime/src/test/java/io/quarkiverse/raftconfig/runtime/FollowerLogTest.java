@@ -84,7 +84,7 @@ class FollowerLogTest {
         stop(store);
         log.messages().clear();
 
-        // when it starts while the store is down, then it says so, and follows later
+        // when it starts while the store is down, then it logs that, and follows later
         follow(keeping);
         awaitLine("RAFTCFG01243", "revision 1");
         assertThat(lines("RAFTCFG01207")).isEmpty();
