@@ -289,6 +289,16 @@ public interface RaftConfigLog extends BasicLogger {
     @Message(id = 1248, value = "Node %s may run without its values: %s.")
     void mayMissValues(String nodeId, String cause);
 
+    @LogMessage(level = Logger.Level.ERROR)
+    @Message(id = 1249, value = "Node %s gets no more changes, and the application keeps its last values: %s, and restart the "
+            + "application with it.")
+    void tokenWithdrawn(String nodeId, String reason);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 1250, value = "Node %s does not serve the application %s, because it can't decrypt %s for it. Give this node the "
+            + "quarkus.raft-config.secrets.key of the others. If that key is lost, write the secret again or remove it.")
+    void holdersNotServed(String nodeId, String application, String name);
+
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5337, value = "Node %s: the application keeps its last value of %s, or its deployed one if it has just "
             + "started. The stored value %s.")

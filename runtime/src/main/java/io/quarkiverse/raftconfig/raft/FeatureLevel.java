@@ -12,7 +12,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The newest level that this version reads and writes. */
-    public static final int NEWEST = 6;
+    public static final int NEWEST = 7;
 
     /** From this level on, a change contains the wall clock time of its leader, and expiry uses the log's time. */
     public static final int SHOWN_TIMES = 2;
@@ -34,6 +34,9 @@ public final class FeatureLevel {
 
     /** From this level on, the state keeps plans in step with their properties, and durations count by the log's time. */
     public static final int PLANS_OF_STATE = 6;
+
+    /** From this level on, the state may have tokens for one application, and rollbacks leave them alone. */
+    public static final int APPLICATION_TOKENS = 7;
 
     private FeatureLevel() {
     }

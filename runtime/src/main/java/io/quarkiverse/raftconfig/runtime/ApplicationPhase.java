@@ -115,7 +115,7 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
     }
 
     private boolean hasName() {
-        return sourcePhase().embedded().settings().mapping().application().isPresent();
+        return sourcePhase().embedded().settings().application().isPresent();
     }
 
     Build build() {

@@ -62,7 +62,7 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
     }
 
     private static String name(SourcePhase sourcePhase, SmallRyeConfig config) {
-        return sourcePhase.embedded().settings().mapping().application()
+        return sourcePhase.embedded().settings().application()
                 .or(() -> config.getOptionalValue("quarkus.application.name", String.class)).orElse("application");
     }
 

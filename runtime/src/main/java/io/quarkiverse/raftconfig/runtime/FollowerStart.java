@@ -27,6 +27,7 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.StepReader;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
@@ -63,19 +64,28 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
         TcpFeedTransport transport = new TcpFeedTransport(loop, settings.feed(), security, self);
         WorkTimes times = new WorkTimes();
         FollowerNode.Keeper keeper = directory == null ? FollowerNode.Keeper.NONE
-                : new StateKeeper(self.value(), loop, threads.lanes().files(), directory);
+                : new StateKeeper(self.value(), loop, threads.lanes().files(), directory, scopeText());
         SecureRandom random = new SecureRandom();
-        FollowerNode node = new FollowerNode(self, new FollowerNode.Ports(loop, threads.lanes(), transport, keeper, times),
-                serves ? followers.max() : 0, random);
-        node.start(directory == null ? null : kept(directory), settings.follow(), serves ? ownHost() : null, random);
         Encryption encryption = new Encryption(self.value(), settings.keyring(), names, Map::of);
+        FollowerNode node = new FollowerNode(self, new FollowerNode.Ports(loop, threads.lanes(), transport, keeper, times),
+                serves ? followers.max() : 0, serves ? SecretTokens.of(self, settings.tls(), encryption) : null,
+                settings.scope(), random);
+        node.start(directory == null ? null : kept(directory), settings.follow(), serves ? ownHost() : null, random);
+
         return new EmbeddedNode(settings, () -> release(self, directory), loop, threads, node, encryption, times, null);
+    }
+
+    private String scopeText() {
+        Scope scope = settings.scope();
+        return scope == null ? "" : scope.text();
     }
 
     private @Nullable FeedStatus kept(FollowerDirectory directory) {
         try {
             FollowerDirectory.Kept kept = directory.read();
-            if (kept == null) {
+            if (kept == null || !kept.scope().equals(scopeText())) {
+                // It may have the properties of other applications, or secrets for another key.
+                directory.clear();
                 return null;
             }
             StepReader step = new StepReader();

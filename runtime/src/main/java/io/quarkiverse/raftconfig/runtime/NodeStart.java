@@ -131,6 +131,7 @@ final class NodeStart {
         EmbeddedNode node = FollowerStart.begin(settings, names, name, cleanups);
         cleanups.replaceAllBy(node::close);
         await(node);
+
         if (!node.status().hasState()) {
             RaftConfigLog.LOG.startsWithDeployedValues(name.value(), settings.follow().isEmpty() ? key("follow") + " is not set"
                     : "it still waits for " + node.status().waitingFor() + " at " + String.join(", ", settings.follow()));
@@ -143,9 +144,16 @@ final class NodeStart {
         return node;
     }
 
+    /** The values of a data directory are for an outage. They must not let an application start whose token was withdrawn. */
+    private void requireKnownToken(EmbeddedNode node) {
+        CompletableFuture<Void> answer = ((FollowerNode) node.node()).firstAnswer().toCompletableFuture().copy();
+        awaitOrStop(node, answer.completeOnTimeout(null, CURRENT_MILLIS, TimeUnit.MILLISECONDS), "the check of its token",
+                Long.MAX_VALUE);
+    }
+
     private void logFollowing(EmbeddedNode node) {
         VisibleState state = node.node().state().visible();
-        RaftConfigLog.LOG.follows(node.id(), state.revision(), settings.mapping().application()
+        RaftConfigLog.LOG.follows(node.id(), state.revision(), settings.application()
                 .map(name -> "Application: " + name + ". Own properties: "
                         + state.table().below(Name.withProfile(name, "")).properties().size())
                 .orElse("The application has no name (" + key("application") + ")"));
@@ -325,6 +333,9 @@ final class NodeStart {
             awaitValuesIfAny(node, follower, timeoutMillis);
         } else {
             awaitOrStop(node, node.node().firstState(), "its peer port", timeoutMillis);
+        }
+        if (settings.scope() != null && node.node().isFollower() && node.status().hasState()) {
+            requireKnownToken(node);
         }
         String values = settings.mapping().startup().values();
         // Whether the application starts without the current values says nothing about them.

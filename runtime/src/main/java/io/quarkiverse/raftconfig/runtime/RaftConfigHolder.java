@@ -61,9 +61,9 @@ public final class RaftConfigHolder {
         return running().settings().mapping().rights();
     }
 
-    /** The setting {@code application}. */
+    /** The setting {@code application}, or the name in the token. */
     public static Optional<String> application() {
-        return running().settings().mapping().application();
+        return running().settings().application();
     }
 
     /** The setting {@code startup.values}; empty if it is {@code all}. */

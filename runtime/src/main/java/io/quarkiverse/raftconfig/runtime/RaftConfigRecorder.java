@@ -123,7 +123,7 @@ public class RaftConfigRecorder {
                 .getConfigSourceOrdinal() == Integer.MIN_VALUE;
         if (isDefault && config.getOptionalValue("KUBERNETES_SERVICE_HOST", String.class).isPresent()) {
             RaftConfigHolder.ifRunning(node -> {
-                if (node.settings().launchMode() == LaunchMode.NORMAL && node.settings().mapping().application().isEmpty()) {
+                if (node.settings().launchMode() == LaunchMode.NORMAL && node.settings().application().isEmpty()) {
                     RaftConfigLog.LOG.readinessNeedsLeader();
                 }
             });

@@ -62,7 +62,7 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         Schema schema = Schema.of(Thread.currentThread().getContextClassLoader());
         Settings settings = SettingsReader.read(context, launchMode);
         EmbeddedNode node = NodeStart.start(settings,
-                schema.declaredNames(InternalNames::propertyOf, settings.mapping().application().orElse(null)));
+                schema.declaredNames(InternalNames::propertyOf, settings.application().orElse(null)));
         RaftConfigHolder.set(node);
         // Before the source exists, so that the application never sees a value that is protected.
         security.reportsTo(node.nameRules());

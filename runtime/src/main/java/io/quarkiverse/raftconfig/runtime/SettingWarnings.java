@@ -56,7 +56,7 @@ final class SettingWarnings {
         return stored.contains(application) && profiles.contains(application) ? Optional.empty()
                 : stored.stream().filter(it -> !profiles.contains(it) && letters(it).equals(letters(application))).findFirst()
                         .map(meant -> "the store has properties for " + meant + ", but " + key("application") + " is "
-                                + node.settings().mapping().application().orElse("not set") + ". Set it to " + meant);
+                                + node.settings().application().orElse("not set") + ". Set it to " + meant);
     }
 
     private static String letters(String name) {
@@ -66,7 +66,7 @@ final class SettingWarnings {
     /** A name is for a store that several applications share. */
     private boolean followsNobody() {
         Settings settings = node.settings();
-        return settings.launchMode() == LaunchMode.NORMAL && settings.mapping().application().isPresent()
+        return settings.launchMode() == LaunchMode.NORMAL && settings.application().isPresent()
                 && settings.members().isEmpty() && settings.join().isEmpty() && settings.followersPort().isEmpty()
                 && node.status().membership().replicas().size() == 1;
     }

@@ -52,7 +52,7 @@ record SourcePhase(EmbeddedNode embedded, Schema schema, ConfigRecipe recipe, Se
             RaftConfigLog.LOG.valuesLeftOut(embedded.id(), values.setting());
         }
         Forms forms = new Forms(schema::isMap, schema::isMappedMap, schema::isSingle);
-        OwnProperties own = settings.application()
+        OwnProperties own = embedded.settings().application()
                 .map(name -> new OwnProperties(name, profiles, forms, embedded.nameRules()::namesOfSetting)).orElse(null);
         RaftConfigSource source = new RaftConfigSource(values.state(), embedded.nameRules()::isProtected, unlistedNames, forms,
                 own,

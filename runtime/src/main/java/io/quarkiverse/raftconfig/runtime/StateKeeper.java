@@ -21,14 +21,17 @@ final class StateKeeper implements FollowerNode.Keeper {
     private final Loop loop;
     private final Executor files;
     private final FollowerDirectory directory;
+    /** As in {@link FollowerDirectory.Kept}. */
+    private final String scope;
     /** To be written; null if nothing has changed since the last write. */
     private @Nullable FeedStatus latest;
 
-    StateKeeper(String nodeId, Loop loop, Executor files, FollowerDirectory directory) {
+    StateKeeper(String nodeId, Loop loop, Executor files, FollowerDirectory directory, String scope) {
         this.nodeId = nodeId;
         this.loop = loop;
         this.files = files;
         this.directory = directory;
+        this.scope = scope;
     }
 
     @Override
@@ -57,9 +60,9 @@ final class StateKeeper implements FollowerNode.Keeper {
 
     private void write(FeedStatus status, long confirmedAtMillis) {
         try {
-            StepWriter step = new StepWriter();
+            StepWriter step = new StepWriter(!scope.isEmpty());
             step.begin(status.state());
-            directory.write(new FollowerDirectory.Kept(status.cluster(), status.formerClusters(),
+            directory.write(new FollowerDirectory.Kept(scope, status.cluster(), status.formerClusters(),
                     Bytes.wrap(step.next(Integer.MAX_VALUE)), confirmedAtMillis));
         } catch (IOException | RuntimeException e) {
             RaftConfigLog.LOG.followerStateNotKept(nodeId, String.valueOf(e.getMessage()));

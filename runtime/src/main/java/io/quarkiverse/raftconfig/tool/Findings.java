@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.FoundingRecord;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -140,6 +141,7 @@ record Findings(Path directory, Identity identity, @Nullable FoundingRecord foun
         line(out, "revision", committedRevision + (uncommitted() == 0 ? ""
                 : "; " + state.published().revision() + " with the entries after the commit index"));
         line(out, "properties", state.published().properties().size());
+        Token.in(state.published()).forEach(token -> line(out, "token", token.id() + " of " + token.scope().application()));
         out.println();
     }
 

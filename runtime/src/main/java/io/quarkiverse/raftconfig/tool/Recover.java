@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import io.quarkiverse.raftconfig.cluster.disk.OfflineStore;
+import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -94,6 +95,9 @@ record Recover(Arguments arguments, PrintStream out) {
                 + last.index() + ", including acknowledged writes.");
         out.println("  If you have the directory of another node, compare them. Recover from the one whose last entry has the "
                 + "highest term and, among equal terms, the highest index.");
+        if (Token.wereIn(found.state().published())) {
+            out.println("- Tokens that were created or withdrawn in those entries. Check the tokens that are listed above.");
+        }
         if (found.uncommitted() > 0) {
             out.println("What may be applied late:");
             out.println("- " + found.uncommitted() + " entries are not known to be committed. The new cluster keeps them: a "

@@ -140,8 +140,13 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
         String shown = PropertyName.printable(InternalNames.propertyOf(stored));
         NameRules names = writer.get().validator().names();
         if (!names.isCovered(name, it -> prefixes.stream().anyMatch(prefix -> Name.isBelow(prefix, it)))) {
-            throw refused("followers may not write " + shown + ". Allowed prefixes: "
-                    + (prefixes.isEmpty() ? "none" : String.join(", ", prefixes))
+            // The holder of a token gets here only with its own names, and must not learn those of others.
+            String profile = Name.of(name).profile();
+            List<String> allowed = prefixes.stream().filter(it -> profile == null || profile.equals(Name.of(it).profile()))
+                    .toList();
+            throw refused("followers may not write " + shown + ". Allowed prefixes"
+                    + (profile == null ? "" : " with this profile") + ": "
+                    + (allowed.isEmpty() ? "none" : String.join(", ", allowed))
                     + " (quarkus.raft-config.followers.write of the members)");
         } else if (names.isForAdministrators(name)) {
             throw refused("followers can't change log levels, or other properties that need an administrator, such as "

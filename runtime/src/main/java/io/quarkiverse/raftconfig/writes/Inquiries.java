@@ -4,12 +4,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
@@ -44,6 +49,26 @@ final class Inquiries {
                 .collect(Collectors.toCollection(TreeSet::new));
         return new Inquiry(topic, basis.stored().revision(), sent(changes, hidden), sent(otherwise, hidden), hidden,
                 write.schedule().until() != null, proposal);
+    }
+
+    /**
+     * Hides the names of other applications from the holder of a token. Its writes have only its own properties, and their
+     * author begins with its application.
+     */
+    static CompletableFuture<Verdicts> forWriter(Write write, CompletableFuture<Verdicts> verdicts) {
+        String by = write.transaction().by();
+        String application = by.substring(0, Math.max(0, by.indexOf(FollowerNode.NAME_END)));
+        List<String> names = write.origin() != Write.Origin.FOLLOWER ? List.of() : write.concerned().map(Change::name).toList();
+        if (names.isEmpty() || !names.stream().allMatch(name -> application.equals(Name.of(name).profile()))) {
+            return verdicts;
+        }
+        return verdicts.thenApply(all -> all.seenBy(application))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(failure.getCause() instanceof Refused refused
+                        ? new Refused(refused.violations().stream()
+                                .map(it -> new Refused.Violation(names.contains(it.name()) ? it.name() : "write",
+                                        "can't be used by a running application. A dry run on a member shows the reason"))
+                                .distinct().toList())
+                        : failure));
     }
 
     static boolean comparesFail(Transaction transaction, Basis basis) {

@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RestorePart;
 import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
+import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /** Sends a backup that has passed its rules to an empty cluster, in parts. It is restored completely or not at all. */
@@ -53,7 +54,9 @@ record Restores(NodeCalls calls, WriteValidator validator) {
 
     /** So that every member can read {@code state} in a snapshot. */
     private static int levelNeededFor(PublishedState state) {
-        if (Plans.areOfState(state)) {
+        if (Token.wereIn(state)) {
+            return FeatureLevel.APPLICATION_TOKENS;
+        } else if (Plans.areOfState(state)) {
             return FeatureLevel.PLANS_OF_STATE;
         } else if (!Proposal.in(state).isEmpty()) {
             return FeatureLevel.PROPOSALS;

@@ -190,7 +190,9 @@ record Retries(long keysAgeMillis) {
             return basis.encryption().names().haveApprovals() ? made : null;
         }
         Proposal proposal = basis.visible().proposalMadeAt(revision);
-        List<PropertyChange> changes = Objects.requireNonNull(state.findRevision(revision)).changes();
+        // The holder of a token lacks the revisions of other applications.
+        List<PropertyChange> changes = Optional.ofNullable(state.findRevision(revision)).map(Revision::changes)
+                .orElse(List.of());
         List<String> names = proposal != null ? proposal.names()
                 : Stream.concat(changes.stream().map(PropertyChange::name),
                         state.planEvents(revision).stream().map(it -> it.plan().name())).toList();

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
@@ -173,7 +174,9 @@ final class RuleChecks {
 
     /** An import may have plans, because older exports have them. */
     private static void refuseReservedNames(Write write) {
-        List<String> names = write.changes().map(Change::name).filter(InternalNames::contain).toList();
+        // The name of a token is rejected as an invalid one.
+        List<String> names = write.changes().map(Change::name).filter(it -> InternalNames.contain(it) && !Token.isStored(it))
+                .toList();
         if (write.origin() == Write.Origin.HTTP) {
             Rejections.refuse(names.stream().filter(Proposal::isStored).map(it -> new Violation(PropertyName.printable(it),
                     "is a part of a proposal. GET /proposals lists it. Approve it with POST /proposals/{revision}/approval, "

@@ -24,6 +24,7 @@ import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
@@ -108,12 +109,12 @@ final class TargetChanges {
         return cancelled.changes();
     }
 
-    /** A damaged plan is no reason to reject a backup: it can be cancelled afterwards. */
+    /** A damaged plan is no reason to reject a backup: it can be cancelled afterwards. No rule concerns tokens. */
     private static List<Change> restoring(Backup backup, Encryption encryption) {
         List<Change> changes = new ArrayList<>();
         List<Violation> unreadable = new ArrayList<>();
         for (Property property : backup.state().properties().values()) {
-            if (!Plans.isPlan(property.name()) || !encryption.isDamaged(property)) {
+            if (!Token.isStored(property.name()) && (!Plans.isPlan(property.name()) || !encryption.isDamaged(property))) {
                 changes.add(new Change(property.name(), clear(property, encryption, unreadable), Expectation.none()));
             }
         }

@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -84,7 +85,7 @@ public final class Writer {
      */
     public Uni<Written> write(Write write, Supplier<Executor> answers) {
         return Uni.createFrom().deferred(() -> {
-            Attempt attempt = new Attempt(write, calls);
+            Attempt attempt = new Attempt(withOwnKey(write), calls);
             Uni<Written> result = Audit
                     .of(attempt, Uni.createFrom().completionStage(() -> steps(attempt)).emitOn(answers.get()))
                     .map(written -> written.with(attempt.verdicts, attempt.startProblems))
@@ -92,6 +93,13 @@ public final class Writer {
             TrialBeforeWrite trial = write.trial();
             return trial == null ? result : result.onCancellation().invoke(trial::takeBack);
         });
+    }
+
+    /** The holder of a token for one application has idempotency keys of its own, and gets no others. */
+    private Write withOwnKey(Write write) {
+        Scope scope = node.scope();
+        String key = write.transaction().idempotencyKey();
+        return scope == null || key == null ? write : write.with(write.transaction().withKey(scope.keyOf(key)));
     }
 
     private CompletableFuture<Written> steps(Attempt attempt) {
@@ -220,8 +228,8 @@ public final class Writer {
     }
 
     private CompletableFuture<Verdicts> ask(Write write, Basis basis, Deadline deadline) {
-        return calls.askingOthers(() -> Inquiries.of(write, basis, secrets.namesIn(write, basis)),
-                write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline);
+        return Inquiries.forWriter(write, calls.askingOthers(() -> Inquiries.of(write, basis, secrets.namesIn(write, basis)),
+                write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline));
     }
 
     /** Step 1 of a write whose changes are computed from the state. */
@@ -375,7 +383,7 @@ public final class Writer {
 
     /** As {@link Retries#hasMadeNextRevision}, by the state of this node. */
     public boolean hasMadeNextRevision(Write write) {
-        return retries.hasMadeNextRevision(write, basis(node.state()));
+        return retries.hasMadeNextRevision(withOwnKey(write), basis(node.state()));
     }
 
     /** What {@link Rule#NEXT_START} would find in {@code changes}, by the state of this node. May block. */

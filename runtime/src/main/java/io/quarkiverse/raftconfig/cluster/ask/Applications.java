@@ -259,7 +259,7 @@ public final class Applications {
             CheckRound.Part part = entry.getValue();
             boolean isOwner = round.isOnlyOwner(build);
             long timeoutMillis = isOwner ? ownersMillis : othersMillis;
-            boolean mayAnswer = !build.equals(Build.UNKNOWN) && (!isSilent(build) || isOwner);
+            boolean mayAnswer = !build.isUnknown() && (!isSilent(build) || isOwner);
             if (mayAnswer && part.values().length() <= VALUES_BYTES_MAX && part.bytes() <= leftBytes) {
                 leftBytes -= part.bytes();
                 replies.put(build, ask(new Question.Check(build, part.values(), part.inquiry()), timeoutMillis)
@@ -282,7 +282,8 @@ public final class Applications {
     /** Whether an application with another name than the one on this node has {@code profile}. */
     public boolean isProfileOfAnother(String profile) {
         String here = ownBuild().application();
-        return announced().anyMatch(build -> build.profiles().contains(profile) && !build.application().equals(here));
+        return announced().anyMatch(
+                build -> !build.isUnknown() && build.profiles().contains(profile) && !build.application().equals(here));
     }
 
     /** The instance on this member, and those that follow it. Never fails. */
@@ -291,7 +292,8 @@ public final class Applications {
         Frame.Census unknown = Frame.Census.of(Build.UNKNOWN, Instances.of(1, 0));
         CompletionStage<Frame.Census> ofThis = here == null ? CompletableFuture.completedFuture(unknown)
                 : here.condition().handle((found, failure) -> failure == null ? Frame.Census.of(here.build(), found) : unknown);
-        return ofThis.thenCombine(followers.get().instances(), (one, below) -> Frame.Census.sum(Stream.of(one, below)));
+        return ofThis.thenCombine(followers.get().instances(),
+                (one, below) -> Frame.Census.sum(Stream.of(one.map(it -> it.using(Instances.PEER)), below)));
     }
 
     /** The {@link #census} of another member; empty if it has an earlier version, or does not answer. Never fails. */

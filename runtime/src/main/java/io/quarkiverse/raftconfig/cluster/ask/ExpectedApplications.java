@@ -36,7 +36,7 @@ final class ExpectedApplications {
 
     /** @param builds that have run on a member that is lost, or have followed it */
     void lost(long now, Collection<Build> builds) {
-        expect(now, builds.stream().filter(build -> !build.equals(Build.UNKNOWN))
+        expect(now, builds.stream().filter(build -> !build.isUnknown())
                 .flatMap(build -> Stream.concat(Stream.of(build.application()),
                         build.profiles().stream().filter(PropertyName::canNameApplication))));
     }

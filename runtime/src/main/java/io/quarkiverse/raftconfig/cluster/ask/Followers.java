@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
@@ -15,6 +17,7 @@ import io.quarkiverse.raftconfig.cluster.follow.FollowerCensus;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.trial.Participant;
 
 /**
@@ -58,6 +61,11 @@ public interface Followers extends Participant.Below {
     /** Asks one instance of a build in {@link #builds}. Never fails. */
     default CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
         return CompletableFuture.completedFuture(Application.NOT_CHECKED);
+    }
+
+    /** Null unless this node has a port for followers, and {@code peer.secret}. */
+    default @Nullable TokenAuthority tokens() {
+        return null;
     }
 
     /** To the nodes that follow this one directly. */

@@ -22,6 +22,7 @@ public final class FollowerDirectory implements AutoCloseable {
     private static final String FILE = "followed";
     private static final String NEW_FILE = "followed.new";
     private static final int VERSION = 1;
+    private static final int VERSION_WITH_SCOPE = 2;
     private static final int CHECKSUM_BYTES = 4;
 
     private final Disk disk;
@@ -40,11 +41,12 @@ public final class FollowerDirectory implements AutoCloseable {
     }
 
     /**
+     * @param scope the text of that of its token; empty if the state has all properties
      * @param formerClusters which it has left
      * @param state a whole step of {@code StepWriter}
      * @param confirmedAtMillis when a member last confirmed that state, since 1970
      */
-    public record Kept(ClusterId cluster, List<ClusterId> formerClusters, Bytes state, long confirmedAtMillis) {
+    public record Kept(String scope, ClusterId cluster, List<ClusterId> formerClusters, Bytes state, long confirmedAtMillis) {
         public Kept {
             formerClusters = List.copyOf(formerClusters);
         }
@@ -52,7 +54,9 @@ public final class FollowerDirectory implements AutoCloseable {
 
     /** Replaces the state. It is durable on return. */
     public void write(Kept kept) throws IOException {
-        ByteWriter out = new ByteWriter().u8(VERSION).field(kept.cluster, FieldCodec::writeClusterId)
+        ByteWriter out = kept.scope.isEmpty() ? new ByteWriter().u8(VERSION)
+                : new ByteWriter().u8(VERSION_WITH_SCOPE).string(kept.scope);
+        out.field(kept.cluster, FieldCodec::writeClusterId)
                 .all(kept.formerClusters, FieldCodec::writeClusterId).i64(kept.confirmedAtMillis).bytes(kept.state);
         out.i32(Checksum.of(out.array(), 0, out.size()));
         try (Disk.DiskFile file = disk.create(NEW_FILE)) {
@@ -60,6 +64,16 @@ public final class FollowerDirectory implements AutoCloseable {
             file.force();
         }
         disk.rename(NEW_FILE, FILE);
+        disk.sync();
+    }
+
+    /** Deletes the state, and what a write of it has left. */
+    public void clear() throws IOException {
+        for (String name : disk.list()) {
+            if (name.equals(FILE) || name.equals(NEW_FILE)) {
+                disk.delete(name);
+            }
+        }
         disk.sync();
     }
 
@@ -84,13 +98,14 @@ public final class FollowerDirectory implements AutoCloseable {
         try {
             ByteReader in = new ByteReader(bytes.array());
             int version = in.u8();
-            if (version != VERSION) {
+            if (version != VERSION && version != VERSION_WITH_SCOPE) {
                 throw new IOException("it has version " + version);
             }
+            String scope = version == VERSION ? "" : in.string();
             ClusterId cluster = FieldCodec.readClusterId(in);
             List<ClusterId> formerClusters = in.all(2 * Long.BYTES, FieldCodec::readClusterId);
             long confirmedAtMillis = in.i64();
-            return new Kept(cluster, formerClusters, in.bytes(), confirmedAtMillis);
+            return new Kept(scope, cluster, formerClusters, in.bytes(), confirmedAtMillis);
         } catch (MalformedException e) {
             throw new IOException("its content is malformed", e);
         }

@@ -3,9 +3,12 @@ package io.quarkiverse.raftconfig.cluster.follow;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.properties.state.History;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StepWriter;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -14,6 +17,9 @@ import io.quarkiverse.raftconfig.raft.ClusterId;
 /**
  * What one follower gets next. Only answers and questions are queued: steps are made from the present state when the connection
  * has room. So a follower that is slow or far behind needs no memory, and skips what it has missed.
+ * <p>
+ * The holder of a token for one application gets the states of its projection. A revision that has nothing for it sends no
+ * frame. It learns the number with the next sign of life, or as soon as another frame names that revision.
  */
 final class Feed {
     /** A part of a step, so that a sign of life never waits long. */
@@ -21,6 +27,15 @@ final class Feed {
 
     final long link;
     final Frame.Follow follower;
+    final Proof proof;
+    /** Null unless this is the holder of a token that the store has. */
+    @Nullable
+    HolderFilter filter;
+    /**
+     * For a token that the state lacks: where a state must be to show that the store lacks it too. Null until that is known.
+     */
+    @Nullable
+    Place decisive;
     private final Deque<Frame> queued = new ArrayDeque<>();
     /** The cluster in the last sign of life; null before the first. */
     private @Nullable ClusterId cluster;
@@ -33,24 +48,34 @@ final class Feed {
 
     long receivedAtMillis;
     private @Nullable Long referredAtMillis;
+    /** The latest revision that a frame to the follower has named. */
+    private long namedRevision;
+    private boolean hasEnded;
 
-    Feed(long now, long link, Frame.Follow follower) {
+    Feed(long now, long link, Frame.Follow follower, Proof proof) {
         this.link = link;
         this.receivedAtMillis = now;
         this.follower = follower;
+        this.proof = proof;
     }
 
     /** The next frame; null if the follower has all that there is. */
     @Nullable
     Frame next(long now, @Nullable FeedStatus status) {
         Frame first = queued.poll();
-        if (first != null || status == null || isRefused()) {
+        if (first != null || status == null || !isServed()) {
             return first;
-        } else if (isAliveDue(now, status)) {
-            return alive(now, status);
         }
+        PublishedState state = filter == null ? status.state() : filter.projection.state();
         StepWriter writer = steps;
-        if (writer == null || (!writer.isInStep() && !begin(writer, status.state()))) {
+        if (isAliveDue(now, status)) {
+            namedRevision = Math.max(namedRevision, state.revision());
+            // An empty step goes first, so that the follower can compare the hash.
+            if (filter == null || writer == null || !writer.lacksOnlyRevisionOf(state)) {
+                return alive(now, status, state);
+            }
+        }
+        if (writer == null || (!writer.isInStep() && !begin(writer, state))) {
             return null;
         }
         byte[] part = writer.next(PART_BYTES_MAX);
@@ -64,15 +89,15 @@ final class Feed {
                 || now - aliveAtMillis >= Timing.ALIVE_MILLIS * 3 / 2;
     }
 
-    private Frame alive(long now, FeedStatus status) {
+    private Frame alive(long now, FeedStatus status, PublishedState state) {
         if (!status.cluster().equals(cluster)) {
             steps = null;
             cluster = status.cluster();
         }
         confirmedAtMillis = status.confirmedAtMillis();
         aliveAtMillis = now;
-        return new Frame.Alive(status.cluster(), status.state().revision(), status.state().propertiesHash(),
-                status.state().lastApplied(), Math.max(0, now - confirmedAtMillis), status.path(),
+        return new Frame.Alive(status.cluster(), state.revision(), state.propertiesHash(), state.lastApplied(),
+                Math.max(0, now - confirmedAtMillis), status.path(),
                 status.formerClusters());
     }
 
@@ -84,26 +109,108 @@ final class Feed {
             writer.resume(state, old.revision(), old.newestKey());
         }
         resumePoint = null;
-        return writer.begin(state);
+        return writer.begin(state, namedRevision);
     }
 
     /** Ignored if it is about a cluster that this node has left meanwhile. */
     void resume(Frame.Resume resume) {
         if (resume.cluster().equals(cluster)) {
-            steps = new StepWriter();
+            steps = new StepWriter(filter != null);
             resumePoint = resume.known();
         }
     }
 
     /** @param frame an answer, a question, or of a trial */
     void send(Frame frame) {
-        queued.add(frame);
+        if (!hasEnded) {
+            queued.add(frame);
+            namedRevision = Math.max(namedRevision, revisionIn(frame));
+        }
+    }
+
+    /** The revision that the follower needs for this frame; 0 for none. */
+    private static long revisionIn(Frame frame) {
+        if (frame instanceof Frame.Try request) {
+            return request.revision();
+        } else if (frame instanceof Frame.Answer answer) {
+            Place place = answer.reply().shownAt();
+            return place == null ? 0 : place.revision();
+        } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
+            return check.inquiry() == null ? 0 : check.inquiry().revision();
+        }
+        return frame instanceof Frame.Ask ask && ask.question() instanceof Question.Await await ? await.revision() : 0;
+    }
+
+    /** The frame as this node may use it; null if it may not. */
+    @Nullable
+    Frame filtered(Frame frame) {
+        if (filter == null || hasEnded) {
+            return proof.tokenKey() == null ? frame : null;
+        }
+        HolderFilter.Result result = filter.up(frame);
+        if (result instanceof HolderFilter.Refused refused) {
+            send(refused.answer());
+        } else if (result instanceof HolderFilter.Forged) {
+            end();
+        }
+        return result instanceof HolderFilter.Passed passed ? passed.frame() : null;
+    }
+
+    /** A holder that lacks no change of its scope is as good as at the newest revision. */
+    long asGoodAs(long reportedRevision) {
+        PublishedState state = filter == null ? null : filter.projection.state();
+        if (state == null || reportedRevision == 0 || !state.history().reaches(reportedRevision)) {
+            return reportedRevision;
+        }
+        Long lacking = state.history().firstAfter(reportedRevision);
+        return lacking != null ? lacking - 1 : Math.max(reportedRevision, state.revision());
+    }
+
+    /** False if {@code revision}, which this node has, is known to have nothing for the follower. */
+    boolean isConcernedBy(long revision) {
+        History history = filter == null ? null : filter.projection.state().history();
+        return history == null || !history.reaches(revision - 1) || history.find(revision) != null;
+    }
+
+    /** Adds what this node knows about the credentials of instances that the follower has reported. */
+    Instances withCredentials(Instances reported) {
+        if (filter != null) {
+            return reported.using(filter.token.id());
+        } else if (proof.kind() != Proof.Kind.PEER) {
+            return reported.withCredentials(Map.of());
+        }
+        return follower.address() == null ? reported.using(Instances.PEER) : reported;
     }
 
     /** Asks the follower to leave. If it was accepted, it is served until it does. */
     void refer(long now, List<String> addresses) {
         queued.add(new Frame.Refer(addresses));
         referredAtMillis = now;
+    }
+
+    /** The store lacks its token. */
+    void reject(long now) {
+        queued.add(new Frame.Rejected());
+        referredAtMillis = now;
+    }
+
+    /** The follower gets nothing more, and its link is closed. */
+    void end() {
+        hasEnded = true;
+        queued.clear();
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /** Whether it has a token of which this node does not know yet whether the store has it. */
+    boolean isUndecided() {
+        return proof.tokenKey() != null && filter == null && !isReferred();
+    }
+
+    boolean isServed() {
+        return !hasEnded && !isRefused() && !isUndecided();
     }
 
     boolean isReferred() {
@@ -115,9 +222,9 @@ final class Feed {
         return isReferred() && cluster == null;
     }
 
-    /** Whether the connection is to be closed: the follower is silent, or has not left in time. */
+    /** Whether the connection is to be closed: it has ended, or the follower is silent, or has not left in time. */
     boolean isOver(long now) {
-        return now - receivedAtMillis > Timing.AGE_MILLIS_MAX
+        return hasEnded || now - receivedAtMillis > Timing.AGE_MILLIS_MAX
                 || (referredAtMillis != null && now - referredAtMillis > Timing.LEAVE_MILLIS_MAX);
     }
 }

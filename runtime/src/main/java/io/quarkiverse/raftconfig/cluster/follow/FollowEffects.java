@@ -40,6 +40,8 @@ public record FollowEffects(List<Close> close, List<Dial> dial, List<Send> send,
         SILENT,
         /** It has referred this node to others. */
         REFERRED,
+        /** The store does not know the token of this node. */
+        REJECTED,
         /** Another source has taken its place. */
         REPLACED
     }

@@ -38,13 +38,27 @@ public final class FollowerCensus {
 
     /** One direct follower, with those below it. Until it reports, it is one unknown instance without a state. */
     private static final class Subtree {
+        final Feed feed;
         Frame.Report total = new Frame.Report(1, 0);
-        Frame.Builds announced = new Frame.Builds(List.of(Build.UNKNOWN));
+        Frame.Builds announced;
         Outdated outdated = Outdated.NONE;
         Frame.Census instances = Frame.Census.EMPTY;
 
+        Subtree(Feed feed) {
+            this.feed = feed;
+            this.announced = feed.filter == null ? new Frame.Builds(List.of(Build.UNKNOWN)) : feed.filter.starting();
+        }
+
+        Frame.Report total() {
+            return feed.filter == null ? total : new Frame.Report(total.followers(), feed.asGoodAs(total.lowestRevision()));
+        }
+
+        Frame.Census instances() {
+            return instancesOrUnknown().map(it -> feed.withCredentials(it.at(feed.asGoodAs(it.lowestRevision()))));
+        }
+
         /** A follower of an earlier version reports only how many there are. */
-        Frame.Census instancesOrUnknown() {
+        private Frame.Census instancesOrUnknown() {
             return total.followers() == 0 || !instances.builds().isEmpty() ? instances
                     : Frame.Census.of(Build.UNKNOWN, Instances.of(total.followers(), total.lowestRevision()));
         }
@@ -53,8 +67,8 @@ public final class FollowerCensus {
     FollowerCensus() {
     }
 
-    void add(long link) {
-        byLink.put(link, new Subtree());
+    void add(Feed feed) {
+        byLink.put(feed.link, new Subtree(feed));
         builds = null;
     }
 
@@ -100,13 +114,13 @@ public final class FollowerCensus {
 
     /** How many followers there are, and the lowest revision among them. */
     public Frame.Report total() {
-        return byLink.values().stream().map(it -> it.total).reduce(Frame.Report.NONE, Frame.Report::and);
+        return byLink.values().stream().map(Subtree::total).reduce(Frame.Report.NONE, Frame.Report::and);
     }
 
     /** The same for one direct follower, with those below it. */
     Frame.Report total(long link) {
         Subtree subtree = byLink.get(link);
-        return subtree == null ? Frame.Report.NONE : subtree.total;
+        return subtree == null ? Frame.Report.NONE : subtree.total();
     }
 
     /** See {@link Build#limited}. */
@@ -154,6 +168,6 @@ public final class FollowerCensus {
 
     /** By build. Unlike the other views, this is too slow to be read after each write. */
     public Frame.Census instances() {
-        return Frame.Census.sum(byLink.values().stream().map(Subtree::instancesOrUnknown));
+        return Frame.Census.sum(byLink.values().stream().map(Subtree::instances));
     }
 }

@@ -154,7 +154,8 @@ public final class Following {
     private void handle(long now, FollowInput input) {
         if (input instanceof FollowInput.Connected connected) {
             if (candidate != null && candidate.link == connected.link()) {
-                sendUp(candidate, List.of(new Frame.Follow(self, settings.address())));
+                sendUp(candidate, List
+                        .of(new Frame.Follow(self, settings.address(), settings.address() != null && serving.servesHolders())));
             }
         } else if (input instanceof FollowInput.Received received) {
             if (source != null && source.link == received.link()) {
@@ -220,6 +221,8 @@ public final class Following {
                 failures--;
                 dialAtMillis = now;
             }
+        } else if (frame instanceof Frame.Rejected) {
+            reject(now, upstream, Reason.REJECTED);
         } else if (frame instanceof Frame.Alive alive) {
             Reason objection = objection(now, alive);
             if (objection == null && source != null && isBehind(alive)) {
@@ -444,8 +447,11 @@ public final class Following {
         boolean isDue = counted.builds().isEmpty() ? !own.equals(Build.UNKNOWN) : now - countedAtMillis >= Timing.ALIVE_MILLIS;
         if (isDue) {
             countedAtMillis = now;
-            Frame.Census census = Frame.Census
-                    .sum(Stream.of(Frame.Census.of(own, ownCondition.single(revision)), serving.census().instances()));
+            // The source knows the credentials of a node that does not serve.
+            Instances single = ownCondition.single(revision);
+            Frame.Census census = Frame.Census.sum(Stream.of(
+                    Frame.Census.of(own, settings.address() == null ? single : single.using(Instances.PEER)),
+                    serving.census().instances()));
             if (!census.equals(counted)) {
                 counted = census;
                 sendUp(to, List.of(census));

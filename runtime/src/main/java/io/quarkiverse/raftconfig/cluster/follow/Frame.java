@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -28,8 +29,13 @@ public sealed interface Frame {
      *
      * @param follower random, for each start of the process
      * @param address at which the follower serves others; null if it doesn't
+     * @param servesHolders whether these may have a token for one application
      */
-    record Follow(long follower, @Nullable String address) implements Frame {
+    record Follow(long follower, @Nullable String address, boolean servesHolders) implements Frame {
+
+        public Follow(long follower, @Nullable String address) {
+            this(follower, address, false);
+        }
     }
 
     /**
@@ -105,6 +111,12 @@ public sealed interface Frame {
             return new Census(new TreeMap<>(Map.of(build, instances)));
         }
 
+        public Census map(UnaryOperator<Instances> change) {
+            SortedMap<Build, Instances> changed = new TreeMap<>(builds);
+            changed.replaceAll((build, instances) -> change.apply(instances));
+            return new Census(Collections.unmodifiableSortedMap(changed));
+        }
+
         /** Builds beyond {@link Build#ANNOUNCED_MAX} count as unknown. */
         public static Census sum(Stream<Census> parts) {
             SortedMap<Build, Instances> all = new TreeMap<>();
@@ -156,6 +168,10 @@ public sealed interface Frame {
         public Refer {
             addresses = List.copyOf(addresses);
         }
+    }
+
+    /** In place of the first {@link Alive}: a linearizable read has shown that the store lacks the token of the follower. */
+    record Rejected() implements Frame {
     }
 
     /**

@@ -79,8 +79,12 @@ public final class FrameCodec {
             .add(5, Reply.Checked.class, FrameCodec::write, FrameCodec::checked);
 
     private static final Variants<Frame, Integer> FRAMES = new Variants<Frame, Integer>()
-            .add(1, Frame.Follow.class, (out, it) -> out.i64(it.follower()).optional(it.address(), ByteWriter::string),
-                    in -> new Frame.Follow(in.i64(), in.optional(ByteReader::string)))
+            .add(1, Frame.Follow.class, (out, it) -> {
+                out.i64(it.follower()).optional(it.address(), ByteWriter::string);
+                if (it.servesHolders()) {
+                    out.flag(true);
+                }
+            }, (in, version) -> new Frame.Follow(in.i64(), in.optional(ByteReader::string), version >= EXTENDED && in.flag()))
             .add(2, Frame.Resume.class, (out, it) -> out.field(it.cluster(), FieldCodec::writeClusterId).optional(it.known(),
                     (to, known) -> to.i64(known.revision()).i64(known.hash()).i64(known.newestKey())),
                     in -> new Frame.Resume(FieldCodec.readClusterId(in),
@@ -123,7 +127,9 @@ public final class FrameCodec {
             .add(12, Frame.Pending.class, (out, it) -> ApplicationCodec.write(out, it.outdated()),
                     in -> new Frame.Pending(ApplicationCodec.outdated(in)))
             .add(13, Frame.Census.class, (out, it) -> ApplicationCodec.writeCensus(out, it.builds()),
-                    (in, version) -> new Frame.Census(ApplicationCodec.census(in, version)));
+                    (in, version) -> new Frame.Census(ApplicationCodec.census(in, version)))
+            .add(14, Frame.Rejected.class, (out, it) -> {
+            }, in -> new Frame.Rejected());
 
     private FrameCodec() {
     }
@@ -169,6 +175,8 @@ public final class FrameCodec {
     private static boolean isExtended(Frame frame) {
         if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
             return check.inquiry() != null;
+        } else if (frame instanceof Frame.Follow follow) {
+            return follow.servesHolders();
         } else if (frame instanceof Frame.Try request) {
             return request.about() != null;
         } else if (frame instanceof Frame.Tried tried) {

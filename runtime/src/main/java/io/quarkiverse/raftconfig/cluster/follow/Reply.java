@@ -13,6 +13,12 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 
 /** The answer to a {@link Question}. */
 public sealed interface Reply {
+
+    /** Where a state must be to show what this reply is about; null if any state will do. */
+    default @Nullable Place shownAt() {
+        return this instanceof Written written ? written.place() : this instanceof ReadAt read ? read.place() : null;
+    }
+
     /**
      * The write was applied.
      *

@@ -81,8 +81,7 @@ final class Requests {
     }
 
     private static boolean isShown(Reply reply, @Nullable FeedStatus status) {
-        Place place = reply instanceof Reply.Written written ? written.place()
-                : reply instanceof Reply.ReadAt read ? read.place() : null;
+        Place place = reply.shownAt();
         return place == null || (status != null && status.has(place));
     }
 

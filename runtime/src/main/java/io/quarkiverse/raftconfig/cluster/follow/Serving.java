@@ -5,10 +5,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Token;
 
 /**
  * The followers that a node serves, by their connections. Not thread-safe.
@@ -18,18 +23,32 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A node with enough followers refers others to those of its followers that serve. So the tree grows downwards. A follower that
  * serves takes the place of one that doesn't: otherwise the tree could not grow any more.
+ * <p>
+ * The holder of a token for one application is served as long as the state has its token, through a {@link HolderFilter}.
  */
 public final class Serving {
     private static final int REFERRED_MAX = 32;
 
     private final SortedMap<Long, Feed> feeds = new TreeMap<>();
     private final FollowerCensus census = new FollowerCensus();
+    private final Projections projections;
     private @Nullable FeedStatus status;
     private int followersMax;
     private List<String> others = List.of();
 
+    /** For a node that serves no holders of tokens for one application. */
     public Serving(int followersMax) {
+        this(followersMax, null);
+    }
+
+    /** @param tokens null if this node serves no holders of tokens for one application */
+    public Serving(int followersMax, @Nullable TokenAuthority tokens) {
         this.followersMax = followersMax;
+        this.projections = new Projections(tokens);
+    }
+
+    boolean servesHolders() {
+        return projections.servesHolders();
     }
 
     /**
@@ -37,7 +56,31 @@ public final class Serving {
      * {@link Timing#ALIVE_MILLIS}.
      */
     public void publish(FeedStatus now) {
+        FeedStatus before = status;
         status = now;
+        if (before != null && (before.state() != now.state() || !before.cluster().equals(now.cluster()))) {
+            updateHolders(before, now);
+        }
+    }
+
+    /** A holder whose link ends here dials again, and then learns whether its token was withdrawn. */
+    private void updateHolders(FeedStatus before, FeedStatus now) {
+        PublishedState state = now.state();
+        boolean isSameCluster = before.cluster().equals(now.cluster());
+        boolean hasSameNames = before.state().repairs() == state.repairs()
+                && before.state().namesRevision() == state.namesRevision();
+        endHolders(filter -> !isSameCluster || (!hasSameNames && !filter.token.isIn(state)));
+        projections.keepFor(feeds.values().stream().filter(Feed::isServed).map(feed -> feed.filter).filter(Objects::nonNull));
+        projections.update(state);
+        endHolders(filter -> !filter.projection.unreadable().isEmpty());
+    }
+
+    private void endHolders(Predicate<HolderFilter> which) {
+        for (Feed feed : feeds.values()) {
+            if (feed.filter != null && which.test(feed.filter)) {
+                feed.end();
+            }
+        }
     }
 
     public @Nullable FeedStatus feedStatus() {
@@ -55,7 +98,7 @@ public final class Serving {
         others = List.copyOf(newOthers);
         List<Feed> served = served();
         for (Feed feed : served.subList(Math.min(served.size(), followersMax), served.size())) {
-            refer(now, feed, referral());
+            refer(now, feed, referral(feed));
         }
     }
 
@@ -63,42 +106,87 @@ public final class Serving {
      * Handles a frame of a follower.
      *
      * @param link of the connection; at least 1, and never used again
-     * @param mayServe whether the other side has shown that it may serve others
-     * @return a question that the host of a member answers, or passes to {@link Following#step}
+     * @return what is left to the host: a {@link Frame.Ask}, which a member answers and a follower passes to
+     *         {@link Following#step}, or the answer to a question or trial of this node. The host must use only this frame
      */
-    public FollowInput.@Nullable Ask received(long now, long link, Frame frame, boolean mayServe) {
+    public @Nullable Frame received(long now, long link, Frame frame, Proof proof) {
         Feed feed = feeds.get(link);
-        if (frame instanceof Frame.Follow follow && feed == null) {
-            accept(now, link, mayServe ? follow : new Frame.Follow(follow.follower(), null));
-        } else if (feed != null) {
-            feed.receivedAtMillis = now;
-            if (frame instanceof Frame.Resume resume) {
-                feed.resume(resume);
-            } else if (frame instanceof Frame.Ask ask) {
-                return new FollowInput.Ask(new Ticket(link, ask.id()), ask.timeoutMillis(), ask.question());
-            } else {
-                census.received(link, frame, mayServe);
-            }
+        if (feed == null) {
+            return frame instanceof Frame.Follow follow
+                    ? begin(now,
+                            new Feed(now, link, proof.mayServe() ? follow : new Frame.Follow(follow.follower(), null), proof))
+                    : null;
+        }
+        feed.receivedAtMillis = now;
+        Frame passed = feed.filtered(frame);
+        if (passed instanceof Frame.Ask || passed instanceof Frame.Answer || passed instanceof Frame.Tried) {
+            return passed;
+        } else if (passed instanceof Frame.Resume resume) {
+            feed.resume(resume);
+        } else if (passed != null) {
+            census.received(link, passed, proof.mayServe());
         }
         return null;
     }
 
-    private void accept(long now, long link, Frame.Follow follow) {
-        List<Feed> served = served();
-        Feed feed = new Feed(now, link, follow);
-        feeds.put(link, feed);
-        census.add(link);
+    /** Returns the read that decides on a token which the state lacks: this node may only be behind. */
+    private Frame.@Nullable Ask begin(long now, Feed feed) {
+        feeds.put(feed.link, feed);
+        String key = feed.proof.tokenKey();
+        Token token = key == null || status == null ? null : Token.find(status.state(), key);
         if (status == null) {
             refer(now, feed, others);
-        } else if (served.size() >= followersMax) {
-            Feed leaf = follow.address() == null ? null
-                    : served.stream().filter(it -> it.follower.address() == null).findFirst().orElse(null);
-            if (leaf == null) {
-                refer(now, feed, referral());
-            } else {
-                refer(now, leaf, List.of(Objects.requireNonNull(follow.address())));
-            }
+        } else if (key == null || token != null) {
+            accept(now, feed, token, status.state());
         }
+        return feed.isUndecided() ? new Frame.Ask(0, Timing.TOKEN_READ_MILLIS, new Question.Read(null)) : null;
+    }
+
+    /** Only the current state of a cluster with data can reject a token. An empty cluster may be waiting for its restore. */
+    private void decide(long now, Feed feed) {
+        if (status == null || feed.decisive == null || !status.has(feed.decisive)) {
+            return;
+        }
+        Token token = Token.find(status.state(), Objects.requireNonNull(feed.proof.tokenKey()));
+        if (token != null) {
+            accept(now, feed, token, status.state());
+        } else if (status.state().revision() > 0) {
+            feed.reject(now);
+        } else {
+            refer(now, feed, others);
+        }
+    }
+
+    /** @param token null unless the follower is a holder */
+    private void accept(long now, Feed feed, @Nullable Token token, PublishedState state) {
+        if (!makeRoom(now, feed)) {
+            refer(now, feed, referral(feed));
+            return;
+        }
+        feed.filter = token == null ? null : projections.filterFor(token, state);
+        if (feed.isUndecided()) {
+            refer(now, feed, referral(feed));
+        } else {
+            census.add(feed);
+        }
+    }
+
+    private boolean makeRoom(long now, Feed newcomer) {
+        List<Feed> served = served();
+        served.remove(newcomer);
+        if (served.size() < followersMax) {
+            return true;
+        }
+        Feed leaf = served.stream().filter(it -> it.follower.address() == null && canServe(newcomer, it)).findFirst()
+                .orElse(null);
+        if (leaf != null) {
+            refer(now, leaf, List.of(Objects.requireNonNull(newcomer.follower.address())));
+        }
+        return leaf != null;
+    }
+
+    private static boolean canServe(Feed source, Feed follower) {
+        return source.follower.address() != null && (source.follower.servesHolders() || follower.proof.tokenKey() == null);
     }
 
     private void refer(long now, Feed feed, List<String> addresses) {
@@ -109,33 +197,55 @@ public final class Serving {
     }
 
     private List<Feed> served() {
-        return new ArrayList<>(feeds.values().stream().filter(feed -> !feed.isReferred()).toList());
+        return new ArrayList<>(feeds.values().stream().filter(feed -> feed.isServed() && !feed.isReferred()).toList());
     }
 
-    /** Where there is most room. */
-    private List<String> referral() {
-        List<String> serving = served().stream().filter(feed -> feed.follower.address() != null)
+    /** Where there is most room for {@code follower}. */
+    private List<String> referral(Feed follower) {
+        List<String> serving = served().stream().filter(feed -> canServe(feed, follower))
                 .sorted(Comparator.comparingLong(feed -> census.total(feed.link).followers()))
                 .map(feed -> Objects.requireNonNull(feed.follower.address())).limit(REFERRED_MAX).toList();
         return serving.isEmpty() || followersMax == 0 ? others : serving;
     }
 
     /** The answer to a question of {@link #received}. Ignored if the follower has left. */
-    public void answer(Ticket ticket, Reply reply) {
-        send(ticket.link(), new Frame.Answer(ticket.id(), reply));
+    public void answer(long now, Ticket ticket, Reply reply) {
+        Feed feed = feeds.get(ticket.link());
+        if (feed == null) {
+            return;
+        } else if (!feed.isUndecided()) {
+            feed.send(new Frame.Answer(ticket.id(), reply));
+        } else if (reply instanceof Reply.ReadAt read) {
+            feed.decisive = read.place();
+        } else {
+            refer(now, feed, others);
+        }
     }
 
-    /** Sends an answer, or a frame of a trial. Ignored if the follower has left. */
-    public void send(long link, Frame frame) {
+    /**
+     * Sends a frame of a trial. Ignored if the follower has left.
+     *
+     * @return the answer, if the follower is a holder for which the trial has nothing
+     */
+    public Frame.@Nullable Tried send(long link, Frame.Try request) {
         Feed feed = feeds.get(link);
-        if (feed != null) {
-            feed.send(frame);
+        if (feed == null) {
+            return null;
         }
+        Frame.Try sent = feed.proof.tokenKey() == null ? request : feed.filter == null ? null : feed.filter.down(request);
+        if (sent == null) {
+            return new Frame.Tried(request.trial(), request.step(), Tally.NOBODY);
+        }
+        feed.send(sent);
+        return null;
     }
 
     /** The next frame for a connection that has room; null if there is none now. */
     public @Nullable Frame next(long now, long link) {
         Feed feed = feeds.get(link);
+        if (feed != null && feed.isUndecided()) {
+            decide(now, feed);
+        }
         return feed == null ? null : feed.next(now, status);
     }
 
@@ -170,15 +280,25 @@ public final class Serving {
         return latest.link;
     }
 
+    /** Whether the followers can get {@code revision} from this node. */
+    public boolean has(long revision) {
+        return status != null && status.state().revision() >= revision;
+    }
+
     /**
-     * Asks the followers whether their applications use a revision. The host gets the answers as frames.
+     * Asks the followers whether their applications use a revision, unless it has nothing for them. The host gets the answers
+     * as frames.
      *
+     * @param question about a revision that this node {@link #has}
+     * @param among the connections that may be asked
      * @return the connections of those that will answer. For the others, only their reports are known
      */
-    public List<Long> ask(long id, long timeoutMillis, Question.Await question) {
-        List<Long> links = census.linksThatAwait();
-        links.forEach(link -> send(link, new Frame.Ask(id, timeoutMillis, question)));
-        return links;
+    public List<Long> ask(long id, long timeoutMillis, Question.Await question, Set<Long> among) {
+        List<Feed> asked = census.linksThatAwait().stream().filter(among::contains)
+                .map(link -> Objects.requireNonNull(feeds.get(link))).filter(feed -> feed.isConcernedBy(question.revision()))
+                .toList();
+        asked.forEach(feed -> feed.send(new Frame.Ask(id, timeoutMillis, question)));
+        return asked.stream().map(feed -> feed.link).toList();
     }
 
     /** The followers by connection, for {@link #awaited}. */
@@ -192,8 +312,10 @@ public final class Serving {
     public Reply.Awaited awaited(long revision, SortedMap<Long, Frame.Report> then) {
         return then.entrySet().stream().map(link -> {
             long count = link.getValue().followers();
-            boolean isBehind = census.total(link.getKey()).lowestRevision() < revision;
-            return new Reply.Awaited(count, isBehind ? count : 0, feeds.containsKey(link.getKey()) ? 0 : count);
+            Feed feed = feeds.get(link.getKey());
+            boolean isBehind = feed != null && census.total(feed.link).lowestRevision() < revision
+                    && (!has(revision) || feed.isConcernedBy(revision));
+            return new Reply.Awaited(count, isBehind ? count : 0, feed == null ? count : 0);
         }).reduce(Reply.Awaited.NOBODY, Reply.Awaited::and);
     }
 }

@@ -23,6 +23,9 @@ public final class Timing {
     /** How long a source may take to accept a follower, from the moment it is dialled. */
     static final long ACCEPT_MILLIS_MAX = 5_000;
 
+    /** How long a source may take to find out whether the store has a token. */
+    static final long TOKEN_READ_MILLIS = 3_000;
+
     /** The shortest time between two reports. */
     static final long REPORT_MILLIS_MIN = 250;
 

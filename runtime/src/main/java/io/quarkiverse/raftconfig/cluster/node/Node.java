@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 
 /**
@@ -110,6 +111,11 @@ public interface Node {
     /** Whether this node follows the cluster, and is not a member. That never changes while it runs. */
     default boolean isFollower() {
         return cluster() == null;
+    }
+
+    /** What this node gets, if it follows with a token for one application; otherwise null. */
+    default @Nullable Scope scope() {
+        return null;
     }
 
     /** What only a member can do; null on a follower. */

@@ -30,9 +30,19 @@ public interface FeedLink {
      */
     boolean mayServe();
 
+    /** False in plain text. */
+    default boolean isEncrypted() {
+        return true;
+    }
+
+    /** The key of its token, as in {@code Token}, if the other end has a token for one application; otherwise null. */
+    default @Nullable String tokenKey() {
+        return null;
+    }
+
     /**
      * What the other end calls itself in its certificate, for logs; null if there is no such name. Several followers may have
-     * the same one, and a holder of a token can choose any.
+     * the same one, and a holder of the shared token can choose any.
      */
     @Nullable
     String name();

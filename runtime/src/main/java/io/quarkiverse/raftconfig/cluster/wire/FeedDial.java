@@ -32,7 +32,8 @@ final class FeedDial {
     private static final int CONNECT_MILLIS_MAX = 3000;
     /** Completes advice that was written for peers. */
     private static final String SECRET = "peer.secret";
-    private static final String TOKENS = ". A follow token must be made from the secret of those nodes";
+    private static final String TOKENS = ". A follow token must be made from the secret of those nodes. With "
+            + "quarkus.raft-config.followers.shared-token=false, they only accept tokens for one application";
     /** Most often an HTTP server has answered. */
     private static final String WITHOUT_TLS = "it answers without TLS, so the port is probably wrong. Use the "
             + "quarkus.raft-config.followers.port of the members, such as 7431, and not the port of their console. If the port is "

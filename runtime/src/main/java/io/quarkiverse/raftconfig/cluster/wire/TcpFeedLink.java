@@ -28,6 +28,7 @@ import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
+import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
 import io.quarkiverse.raftconfig.cluster.wire.tls.Tls;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFailure;
@@ -69,7 +70,9 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
     private final @Nullable Tls tls;
     private final Owner owner;
     private boolean isEstablished;
-    /** These three are known once the link is established. */
+    /** These five are known once the link is established. */
+    private boolean isEncrypted;
+    private @Nullable String tokenKey;
     private boolean mayServe;
     private @Nullable String name;
     private String host = "";
@@ -137,7 +140,9 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
         List<String> names = chain == null ? List.of() : PeerCredentials.dnsNames(chain[0]);
         name = names.size() == 1 && NodeId.isValid(names.get(0)) ? names.get(0) : null;
         host = ((InetSocketAddress) channel.remoteAddress()).getAddress().getHostAddress();
-        mayServe = tls == null || chain == null || tls.trustsAsServer(chain);
+        isEncrypted = chain != null;
+        tokenKey = chain == null ? null : ApplicationToken.keyIn(chain[0]);
+        mayServe = tls == null || chain == null || (tokenKey == null && tls.trustsAsServer(chain));
         channel.config().setAutoRead(false);
         owner.established(this);
     }
@@ -185,6 +190,16 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
     @Override
     public boolean mayServe() {
         return mayServe;
+    }
+
+    @Override
+    public boolean isEncrypted() {
+        return isEncrypted;
+    }
+
+    @Override
+    public @Nullable String tokenKey() {
+        return tokenKey;
     }
 
     @Override

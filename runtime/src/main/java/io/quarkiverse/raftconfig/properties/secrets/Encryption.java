@@ -24,7 +24,9 @@ import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.NextPlanStep;
 import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Projection;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -107,9 +109,27 @@ public final class Encryption {
         return value != null && keyring.has(value.keyId()) && clear(stored) == null;
     }
 
+    /**
+     * Encrypts stored values again, for the holders of tokens. A damaged value stays as it is, because no node can read it.
+     *
+     * @param secret from which the holders derive their key
+     */
+    public Projection.Secrets forHolders(String secret) {
+        ValueKey key = new ValueKey(secret);
+        return stored -> {
+            Property clear = clear(stored);
+            if (clear == null) {
+                return isDamaged(stored) ? stored.value() : null;
+            }
+            // With the revision in the place of an idempotency key, all nodes make the same text.
+            return key.encrypt(stored.name(), clear.value(), Long.toString(stored.revision()));
+        };
+    }
+
     /** Whether only the application may read the value of {@code property}. */
     public boolean isSecret(Property property) {
-        return names.isSecret(property.name()) || EncryptedValue.isEncrypted(property.value());
+        return (names.isSecret(property.name()) && !Token.isStored(property.name()))
+                || EncryptedValue.isEncrypted(property.value());
     }
 
     /** Whether {@code property} is a secret that is in clear text, or was encrypted with another key than {@code key}. */
@@ -193,7 +213,7 @@ public final class Encryption {
     /** To be called when {@code what} has restored older values: they may be in clear text. */
     public void broughtBack(String what, PublishedState state) {
         boolean isClear = isOn() && state.properties().values().stream()
-                .anyMatch(it -> names.isSecret(it.name()) && !EncryptedValue.isEncrypted(it.value()));
+                .anyMatch(it -> isSecret(it) && !EncryptedValue.isEncrypted(it.value()));
         if (isClear) {
             storesClearText(what + " has restored values that were written before a key was set");
         }

@@ -51,7 +51,7 @@ public final class ClearState extends VisibleState {
     /** The names that {@code revision} has changed, also those whose values this node can't decrypt. */
     public List<String> changedBy(long revision) {
         return Stream
-                .concat(revisionsAfter(revision - 1).stream().limit(1).flatMap(it -> it.changes().stream())
+                .concat(Stream.ofNullable(findRevision(revision)).flatMap(it -> it.changes().stream())
                         .map(PropertyChange::name),
                         unreadable.entrySet().stream().filter(it -> it.getValue().revision == revision).map(Map.Entry::getKey))
                 .distinct().toList();

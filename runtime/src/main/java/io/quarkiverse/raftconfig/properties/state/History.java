@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 
 /**
- * The last revisions, up to the newest, without a gap. Immutable.
+ * The last revisions, up to the newest. Only that of a {@link Projection} has gaps. Immutable.
  *
  * <pre>
  * revision   1 ... 4 | 5        6    ...  newest
@@ -29,11 +29,13 @@ import io.quarkiverse.raftconfig.RevisionCompacted;
  *
  * Requests for older revisions or states fail with {@link RevisionCompacted}.
  *
+ * @param oldestRevision from which on it lacks nothing; one more than the newest revision if all are forgotten
  * @param newestRevision the revision of the state that it belongs to
  * @param loggedAtMillis the log's time at each revision. It never decreases, unlike the time that the revision itself shows
  * @param sizeBytes the estimated memory of the history: mostly earlier values of properties
  */
-public record History(long newestRevision, TreePMap<Long, Revision> kept, TreePMap<Long, Long> loggedAtMillis, long sizeBytes) {
+public record History(long oldestRevision, long newestRevision, TreePMap<Long, Revision> kept,
+        TreePMap<Long, Long> loggedAtMillis, long sizeBytes) {
 
     /** The history of a state to which nothing was written. */
     static final History EMPTY = forgottenUpTo(0);
@@ -43,16 +45,21 @@ public record History(long newestRevision, TreePMap<Long, Revision> kept, TreePM
 
     /** Without the revisions up to {@code newest}. */
     static History forgottenUpTo(long newestRevision) {
-        return new History(newestRevision, TreePMap.empty(), TreePMap.empty(), 0);
+        return new History(newestRevision + 1, newestRevision, TreePMap.empty(), TreePMap.empty(), 0);
     }
 
-    /** The oldest revision in the history; one more than the newest revision if the history is empty. */
-    public long oldestRevision() {
-        return newestRevision - kept.size() + 1;
+    /** The same, after revisions up to {@code newest} that have nothing for it. */
+    History upTo(long newest) {
+        return new History(oldestRevision, newest, kept, loggedAtMillis, sizeBytes);
+    }
+
+    /** The first revision that it has after {@code revision}; null for none. */
+    public @Nullable Long firstAfter(long revision) {
+        return kept.higherKey(revision);
     }
 
     /**
-     * The changes of {@code revision}; null if it does not exist yet.
+     * The changes of {@code revision}; null if it does not exist yet, or is in a gap.
      *
      * @throws RevisionCompacted if the history no longer has it
      */
@@ -117,7 +124,8 @@ public record History(long newestRevision, TreePMap<Long, Revision> kept, TreePM
         if (next.revision() != newestRevision + 1) {
             throw new IllegalArgumentException("revision " + next.revision() + " after revision " + newestRevision);
         }
-        return new History(newestRevision + 1, kept.plus(next.revision(), next), loggedAtMillis.plus(next.revision(), atMillis),
+        return new History(oldestRevision, newestRevision + 1, kept.plus(next.revision(), next),
+                loggedAtMillis.plus(next.revision(), atMillis),
                 sizeBytes + sizeBytes(next));
     }
 
@@ -134,20 +142,20 @@ public record History(long newestRevision, TreePMap<Long, Revision> kept, TreePM
         while (revisions.size() > stored.kept.size()) {
             revisions = revisions.minusFirstEntry();
         }
-        return new History(stored.newestRevision, revisions, stored.loggedAtMillis, stored.sizeBytes);
+        return new History(stored.oldestRevision, stored.newestRevision, revisions, stored.loggedAtMillis, stored.sizeBytes);
     }
 
     /** Without the revisions before {@code oldest}. */
     History since(long oldest) {
         History rest = this;
-        while (!rest.kept.isEmpty() && rest.oldestRevision() < oldest) {
+        while (!rest.kept.isEmpty() && rest.kept.firstKey() < oldest) {
             rest = rest.withoutOldest();
         }
         return rest;
     }
 
     private History withoutOldest() {
-        return new History(newestRevision, kept.minusFirstEntry(), loggedAtMillis.minusFirstEntry(),
+        return new History(kept.firstKey() + 1, newestRevision, kept.minusFirstEntry(), loggedAtMillis.minusFirstEntry(),
                 sizeBytes - sizeBytes(kept.firstEntry().getValue()));
     }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,13 @@ final class HistoryCodec {
                 .map(revision -> out -> write(out, revision, history.loggedAtMillis(revision.revision()), withShownTimes)));
     }
 
+    /** For a history with gaps: each revision has its number. */
+    static Stream<Consumer<StateWriter>> numberedPieces(History history) {
+        Consumer<StateWriter> head = out -> out.number(history.oldestRevision()).number(history.kept().size());
+        return Stream.concat(Stream.of(head), history.newestFirst().stream().map(revision -> out -> write(
+                out.number(revision.revision()), revision, history.loggedAtMillis(revision.revision()), true)));
+    }
+
     private static void write(StateWriter out, Revision revision, long loggedAtMillis, boolean withShownTimes) {
         out.string(revision.by()).number(loggedAtMillis);
         if (withShownTimes) {
@@ -53,17 +61,31 @@ final class HistoryCodec {
         if (count > newest) {
             throw new MalformedStateException("a history of " + count + " revisions, at revision " + newest);
         }
+        return read(in, newest - count + 1, newest, count, later -> later - 1, now, withShownTimes);
+    }
+
+    /** Reads {@link #numberedPieces}. */
+    static History readNumbered(StateReader in, long newest, TreePMap<String, Property> now) {
+        return read(in, in.place(), newest, in.count(), later -> in.place(), now, true);
+    }
+
+    /** @param numbers returns the number of the next revision, from that of the one before */
+    private static History read(StateReader in, long oldest, long newest, int count, LongUnaryOperator numbers,
+            TreePMap<String, Property> now, boolean withShownTimes) {
         Map<String, Property> touched = new HashMap<>();
         SortedMap<Long, Revision> revisions = new TreeMap<>();
         SortedMap<Long, Long> loggedAtMillis = new TreeMap<>();
         long sizeBytes = 0;
         long laterMillis = Long.MAX_VALUE;
-        for (long number = newest; number > newest - count; number--) {
+        long later = newest + 1;
+        for (int i = 0; i < count; i++) {
+            long number = numbers.applyAsLong(later);
             String by = in.string();
             long atMillis = in.number();
-            if (atMillis > laterMillis) {
+            if (atMillis > laterMillis || number >= later || number < oldest) {
                 throw new MalformedStateException("the history is not in order");
             }
+            later = number;
             laterMillis = atMillis;
             loggedAtMillis.put(number, atMillis);
             Instant at = Instant.ofEpochMilli(withShownTimes ? in.number() : atMillis);
@@ -71,7 +93,8 @@ final class HistoryCodec {
             revisions.put(number, revision);
             sizeBytes += History.sizeBytes(revision);
         }
-        return new History(newest, TreePMap.fromSortedMap(revisions), TreePMap.fromSortedMap(loggedAtMillis), sizeBytes);
+        return new History(oldest, newest, TreePMap.fromSortedMap(revisions), TreePMap.fromSortedMap(loggedAtMillis),
+                sizeBytes);
     }
 
     /** @param touched the properties that later revisions have changed, as they were before that; null if one did not exist */

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.properties.state;
 
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.stream.Stream;
 
 import org.pcollections.TreePMap;
 
@@ -11,18 +12,18 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
- * The names of properties that store a {@link Plan} or a {@link Proposal}. Clients and the application never see them: they get
- * plans and proposals, and properties, revisions and events without these names.
+ * The names of properties that store a {@link Plan}, a {@link Proposal} or a {@link Token}. Clients and the application never
+ * see them: they get plans and proposals, and properties, revisions and events without these names.
  */
 public final class InternalNames {
     /** They begin with one of these. A name that does may still be an ordinary one. */
-    private static final List<String> PREFIXES = List.of(Plan.AT, Plan.UNTIL, Proposal.PREFIX);
+    private static final List<String> PREFIXES = List.of(Plan.AT, Plan.UNTIL, Proposal.PREFIX, Token.PREFIX);
 
     private InternalNames() {
     }
 
     public static boolean contain(String name) {
-        return name.startsWith("%") && (Plans.isPlan(name) || Proposal.isStored(name));
+        return name.startsWith("%") && (Plans.isPlan(name) || Proposal.isStored(name) || Token.isStored(name));
     }
 
     /** Most states have none, and each write asks several times. So this only looks for the sign with which they begin. */
@@ -42,12 +43,17 @@ public final class InternalNames {
                 : new Change(propertyOf(change.name()), Proposal.checked(change).value(), change.expectation());
     }
 
+    /** Those of {@code properties} that have such a name. */
+    static Stream<Property> in(NavigableMap<String, Property> properties) {
+        return PREFIXES.stream().flatMap(it -> ConfigTable.below(it, properties).values().stream())
+                .filter(it -> contain(it.name()));
+    }
+
     static ConfigTable without(long revision, TreePMap<String, Property> properties) {
         if (!mayBeIn(properties)) {
             return new ConfigTable(revision, properties);
         }
-        List<String> internal = PREFIXES.stream().flatMap(it -> ConfigTable.below(it, properties).keySet().stream())
-                .filter(InternalNames::contain).toList();
+        List<String> internal = in(properties).map(Property::name).toList();
         return new ConfigTable(revision, internal.isEmpty() ? properties : properties.minusAll(internal));
     }
 

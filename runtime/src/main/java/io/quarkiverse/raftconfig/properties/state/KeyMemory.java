@@ -56,6 +56,25 @@ record KeyMemory(TreePMap<Long, RememberedResult> byIndex, TreePMap<RememberedRe
         return rest;
     }
 
+    /** Those that were sent with this beginning, by any caller. */
+    KeyMemory beginningWith(String prefix) {
+        KeyMemory found = EMPTY;
+        for (RememberedResult remembered : byKey.subMap(new RememberedResult.Key("", prefix),
+                new RememberedResult.Key("", prefix + Character.MAX_VALUE)).values()) {
+            found = found.with(remembered);
+        }
+        return found;
+    }
+
+    /** As {@link #beginningWith} of {@code later}, if these are that of {@code earlier}. It only looks at what has changed. */
+    KeyMemory updated(String prefix, KeyMemory earlier, KeyMemory later) {
+        KeyMemory found = withoutOldest(it -> !later.byIndex.containsKey(it.index));
+        for (RememberedResult remembered : later.byIndex.tailMap(earlier.newestIndex(), false).values()) {
+            found = remembered.key.key().startsWith(prefix) ? found.with(remembered) : found;
+        }
+        return found;
+    }
+
     /** What a follower lacks that has the keys up to {@code index}: the index of the oldest key, and the newer keys. */
     void writeAfter(StateWriter out, long index) {
         out.number(byIndex.isEmpty() ? Long.MAX_VALUE : byIndex.firstKey())

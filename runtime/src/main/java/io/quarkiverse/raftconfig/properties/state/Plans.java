@@ -221,7 +221,8 @@ public final class Plans {
 
     /**
      * What a rollback changes. The plans come back with their properties. A temporary value that has ended meanwhile does not:
-     * the property gets the value that it had afterwards. A begin is not made again. Part of the format.
+     * the property gets the value that it had afterwards. A begin is not made again. Tokens stay as they are. Part of the
+     * format.
      *
      * @param prefix of the properties
      */
@@ -231,7 +232,7 @@ public final class Plans {
         for (PropertyChange change : state.diff(state.revision(), toRevision, "")) {
             boolean isPlan = Plan.isOfState(change.name());
             Plan then = !isPlan || change.after() == null ? null : Plan.of(change.after());
-            if ((isPlan ? nameOf(change.name()) : change.name()).startsWith(prefix)) {
+            if ((isPlan ? nameOf(change.name()) : change.name()).startsWith(prefix) && !Token.isStored(change.name())) {
                 if (then == null || !then.due().isOver(now)) {
                     changes.put(change.name(), change);
                 } else if (then.change().kind() == Kind.END) {

@@ -24,6 +24,11 @@ record PropertyTable(long revision, long namesRevision, TreePMap<String, Propert
                 all.stream().mapToLong(StateHash::of).sum());
     }
 
+    /** The same, after revisions up to {@code newest} that have changed none of these properties. */
+    PropertyTable upTo(long newest) {
+        return new PropertyTable(newest, namesRevision, byName, sizeBytes, hash);
+    }
+
     /** After {@code revision} has changed a property; {@code now} is null if that has removed it. */
     PropertyTable with(long revision, String name, @Nullable Property now) {
         Property before = byName.get(name);

@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 
 /**
- * The state after a log entry, as it is stored: secrets may be encrypted, and plans and proposals are properties with
+ * The state after a log entry, as it is stored: secrets may be encrypted, and plans, proposals and tokens are properties with
  * {@link InternalNames}. Clients get a {@link VisibleState} of it. Immutable. An old one only needs memory for what has changed
  * since.
  */
@@ -102,6 +102,13 @@ public final class PublishedState {
             then += StateHash.of(span.before()) - StateHash.of(span.after());
         }
         return then == hash;
+    }
+
+    /**
+     * Whether the history shows that nothing was changed after {@code revision}. A {@link Projection} may be at a later one.
+     */
+    public boolean isUnchangedSince(long revision) {
+        return history.reaches(revision) && history.firstAfter(revision) == null;
     }
 
     /** The index of the newest idempotency key in the state; 0 for none. */

@@ -51,16 +51,17 @@ public final class StepReader {
 
     private static PublishedState read(InputStream all, @Nullable PublishedState before) {
         StateReader in = new StateReader(all);
-        in.version("step", StepWriter.VERSION, StepWriter.VERSION);
+        boolean hasGaps = in.version("step", StepWriter.VERSION, StepWriter.VERSION_WITH_GAPS) == StepWriter.VERSION_WITH_GAPS;
         int kind = in.u8();
         if (kind == StepWriter.WHOLE) {
-            PublishedState whole = ImageCodec.read(all).state();
+            PublishedState whole = hasGaps ? wholeWithGaps(in) : ImageCodec.read(all).state();
             return before == null ? whole : whole.replacing(before);
         } else if (before == null) {
             throw new MalformedStateException("a step to a later state, without an earlier one");
         }
         PublishedState after = switch (kind) {
-            case StepWriter.REVISION -> revision(in, before);
+            case StepWriter.REVISION -> revision(in, before, hasGaps);
+            case StepWriter.EMPTY -> empty(in, before, hasGaps);
             case StepWriter.MERGED -> merged(in, before);
             default -> throw new MalformedStateException("no such step: " + kind);
         };
@@ -68,17 +69,38 @@ public final class StepReader {
         return after;
     }
 
-    private static PublishedState revision(StateReader in, PublishedState before) {
+    private static PublishedState wholeWithGaps(StateReader in) {
+        PublishedState state = merged(in, PublishedState.EMPTY);
+        History history = HistoryCodec.readNumbered(in, state.revision(), state.table.byName());
+        in.end();
+        return state.reading(state.table.byName(), state.namesRevision(), history);
+    }
+
+    private static long laterRevision(StateReader in, PublishedState before, boolean maySkip) {
         long revision = in.place();
-        if (revision != before.revision() + 1) {
+        if (revision <= before.revision() || (!maySkip && revision != before.revision() + 1)) {
             throw new MalformedStateException("revision " + revision + " after revision " + before.revision());
         }
+        return revision;
+    }
+
+    private static PublishedState empty(StateReader in, PublishedState before, boolean hasGaps) {
+        if (!hasGaps) {
+            throw new MalformedStateException("no such step: " + StepWriter.EMPTY);
+        }
+        long revision = laterRevision(in, before, true);
+        return after(before, in.place(), in.number(), before.table.upTo(revision),
+                before.history().upTo(revision).since(in.number()), in);
+    }
+
+    private static PublishedState revision(StateReader in, PublishedState before, boolean hasGaps) {
+        long revision = laterRevision(in, before, hasGaps);
         long lastApplied = in.place();
         long timeMillis = in.number();
         long oldest = in.number();
         String by = in.string();
         long loggedAtMillis = in.number();
-        Edit edit = new Edit(before.table, by, in.number(), in.nullable());
+        Edit edit = new Edit(before.table.upTo(revision - 1), by, in.number(), in.nullable());
         for (int left = in.count(); left > 0; left--) {
             edit.set(in.string(), in.nullable());
         }
@@ -86,14 +108,11 @@ public final class StepReader {
             throw new MalformedStateException("a revision that did nothing");
         }
         return after(before, lastApplied, timeMillis, edit.table(),
-                before.history().with(edit.revision(), loggedAtMillis).since(oldest), in);
+                before.history().upTo(revision - 1).with(edit.revision(), loggedAtMillis).since(oldest), in);
     }
 
     private static PublishedState merged(StateReader in, PublishedState before) {
-        long revision = in.place();
-        if (revision <= before.revision()) {
-            throw new MalformedStateException("revision " + revision + " after revision " + before.revision());
-        }
+        long revision = laterRevision(in, before, true);
         long lastApplied = in.place();
         long timeMillis = in.number();
         long namesRevision = in.number();

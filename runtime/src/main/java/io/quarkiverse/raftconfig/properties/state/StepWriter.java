@@ -17,12 +17,17 @@ import io.quarkiverse.raftconfig.Revision;
  * <p>
  * The bytes are made from immutable states while they are sent. So a slow follower needs no memory except for the states that
  * it keeps alive.
+ * <p>
+ * The states of a {@link Projection} have steps of version 2. These skip revisions, and an empty one only brings a later
+ * number.
  */
 public final class StepWriter {
     static final int VERSION = 1;
+    static final int VERSION_WITH_GAPS = 2;
     static final int WHOLE = 1;
     static final int REVISION = 2;
     static final int MERGED = 3;
+    static final int EMPTY = 4;
 
     static final int END = 0;
     static final int SET = 1;
@@ -31,6 +36,7 @@ public final class StepWriter {
     /** A follower that is further behind gets a merged step, even if the history has all that it lacks. */
     static final long REVISIONS_BEHIND_MAX = 1_000;
 
+    private final int version;
     /** The follower has this state, or had it at {@link #revision}. Null if it has none. */
     private @Nullable PublishedState base;
     /** The follower has this revision after the current step; 0 if it has no state. */
@@ -41,6 +47,15 @@ public final class StepWriter {
     private byte[] made = new byte[0];
     private int taken;
     private Iterator<Consumer<StateWriter>> pieces = Collections.emptyIterator();
+
+    public StepWriter() {
+        this(false);
+    }
+
+    /** @param hasGaps whether the states are those of a {@link Projection} */
+    public StepWriter(boolean hasGaps) {
+        this.version = hasGaps ? VERSION_WITH_GAPS : VERSION;
+    }
 
     /**
      * The follower has the properties of {@code state} at {@code revision}, which must be in its history.
@@ -58,8 +73,19 @@ public final class StepWriter {
         return taken < made.length || pieces.hasNext();
     }
 
+    /** Whether the next step on the way to {@code newest} would be an empty one. */
+    public boolean lacksOnlyRevisionOf(PublishedState newest) {
+        return !isInStep() && base != null && base.repairs() == newest.repairs() && revision < newest.revision()
+                && newest.isUnchangedSince(revision);
+    }
+
     /** Begins the next step on the way to {@code newest}. False if the follower has that state or a later one. */
     public boolean begin(PublishedState newest) {
+        return begin(newest, newest.revision());
+    }
+
+    /** @param needed an empty step is only begun if the follower has an earlier revision than this */
+    public boolean begin(PublishedState newest, long needed) {
         PublishedState known = base;
         if (known != null && revision > newest.revision()) {
             return false;
@@ -67,13 +93,17 @@ public final class StepWriter {
         // The source may have replaced its own state.
         boolean isContinued = known != null && (known.repairs() == newest.repairs()
                 || newest.had(revision, known.asOf(revision).propertiesHash()));
-        if (isContinued && revision == newest.revision()) {
+        boolean isUnchanged = isContinued && newest.isUnchangedSince(revision);
+        if (isUnchanged && revision >= Math.min(needed, newest.revision())) {
             base = newest;
             return false;
+        } else if (isUnchanged) {
+            begin(newest, EMPTY, Stream.of(empty(newest, newestKey)), newest.revision());
         } else if (known == null || revision == newest.revision()) {
-            begin(newest, WHOLE, ImageCodec.pieces(newest.forFollower(), null), newest.revision());
+            begin(newest, WHOLE, whole(newest), newest.revision());
         } else if (isContinued && isNear(newest)) {
-            begin(newest, REVISION, Stream.of(revision(newest, revision + 1, newestKey)), revision + 1);
+            long next = Objects.requireNonNull(newest.history().firstAfter(revision));
+            begin(newest, REVISION, Stream.of(revision(newest, next, newestKey)), next);
         } else {
             begin(newest, MERGED, merged(known.asOf(revision), newest, newestKey), newest.revision());
         }
@@ -82,12 +112,12 @@ public final class StepWriter {
 
     /** A restore makes many revisions of a fresh state at once. They have no log entries of their own, so they are merged. */
     private boolean isNear(PublishedState newest) {
-        long behind = newest.revision() - revision;
-        return newest.history().reaches(revision) && (behind == 1 || (revision > 0 && behind <= REVISIONS_BEHIND_MAX));
+        return newest.history().reaches(revision)
+                && newest.history().after(revision).size() <= (revision == 0 ? 1 : REVISIONS_BEHIND_MAX);
     }
 
     private void begin(PublishedState newest, int kind, Stream<Consumer<StateWriter>> content, long revision) {
-        Consumer<StateWriter> head = out -> out.u8(VERSION).u8(kind);
+        Consumer<StateWriter> head = out -> out.u8(version).u8(kind);
         pieces = Stream.concat(Stream.of(head), content).iterator();
         base = newest;
         this.revision = revision;
@@ -111,6 +141,16 @@ public final class StepWriter {
         int from = taken;
         taken = Math.min(made.length, from + bytesMax);
         return Arrays.copyOfRange(made, from, taken);
+    }
+
+    private Stream<Consumer<StateWriter>> whole(PublishedState newest) {
+        return version == VERSION ? ImageCodec.pieces(newest.forFollower(), null)
+                : Stream.concat(merged(PublishedState.EMPTY, newest, 0), HistoryCodec.numberedPieces(newest.history()));
+    }
+
+    private static Consumer<StateWriter> empty(PublishedState newest, long newestKey) {
+        return out -> out.number(newest.revision()).number(newest.lastApplied()).number(newest.timeMillis())
+                .number(newest.history().oldestRevision()).field(newestKey, newest.keys::writeAfter);
     }
 
     private static Consumer<StateWriter> revision(PublishedState newest, long number, long newestKey) {

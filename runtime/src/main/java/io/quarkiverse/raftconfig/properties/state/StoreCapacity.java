@@ -4,11 +4,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -25,6 +30,7 @@ public final class StoreCapacity {
     private final Map<String, InProgress> inProgress = new HashMap<>();
     private long claimedProperties;
     private long claimedBytes;
+    private final Map<String, Long> claimedByApplication = new HashMap<>();
 
     /** The writes in progress for one name. */
     private static final class InProgress {
@@ -45,6 +51,8 @@ public final class StoreCapacity {
 
         private final long properties;
         private final long bytes;
+        /** Only if there is a limit for applications, and only those that grow. */
+        private final SortedMap<String, Long> byApplication = new TreeMap<>();
         private final List<String> put = new ArrayList<>();
         private final List<String> removed = new ArrayList<>();
 
@@ -55,7 +63,10 @@ public final class StoreCapacity {
 
         /** Of one of two, and it is not known which. */
         private static Claim larger(Claim one, Claim other) {
-            return new Claim(Math.max(one.properties, other.properties), Math.max(one.bytes, other.bytes));
+            Claim larger = new Claim(Math.max(one.properties, other.properties), Math.max(one.bytes, other.bytes));
+            larger.byApplication.putAll(one.byApplication);
+            other.byApplication.forEach((application, bytes) -> larger.byApplication.merge(application, bytes, Math::max));
+            return larger;
         }
     }
 
@@ -80,7 +91,24 @@ public final class StoreCapacity {
         } else if (claim.bytes > 0 && state.sizeBytes() + claimedBytes + claim.bytes > limits.bytes()) {
             return full("at most " + limits.bytes() + " bytes", "limits.state-size");
         }
-        return null;
+        return claim.byApplication.entrySet().stream()
+                .filter(it -> sizeBytes(it.getKey(), state) + claimedByApplication.getOrDefault(it.getKey(), 0L)
+                        + it.getValue() > limits.applicationBytes())
+                .map(it -> full("at most " + limits.applicationBytes() + " bytes for the application " + it.getKey(),
+                        "limits.application-size"))
+                .findFirst().orElse(null);
+    }
+
+    private static long sizeBytes(String application, PublishedState state) {
+        return Stream.concat(ConfigTable.below(Name.withProfile(application, ""), state.properties()).values().stream(),
+                InternalNames.in(state.properties()).filter(it -> application.equals(applicationOf(it.name()))))
+                .mapToLong(PublishedState::sizeBytes).sum();
+    }
+
+    /** Null for a shared property, and for a token. */
+    private static @Nullable String applicationOf(String stored) {
+        String profile = Name.of(InternalNames.propertyOf(stored)).profile();
+        return profile != null && PropertyName.canNameApplication(profile) ? profile : null;
     }
 
     /** Reserves room for {@code command}, even if there is not enough, until {@link #release}. */
@@ -91,6 +119,7 @@ public final class StoreCapacity {
         Claim claim = growth(command, state);
         claimedProperties += claim.properties;
         claimedBytes += claim.bytes;
+        claim.byApplication.forEach((application, bytes) -> claimedByApplication.merge(application, bytes, Long::sum));
         if (command instanceof StampedCommand stamped) {
             ways(stamped, state).forEach(way -> claimNames(way, claim));
         }
@@ -116,13 +145,15 @@ public final class StoreCapacity {
     public void release(Claim claim) {
         claimedProperties -= claim.properties;
         claimedBytes -= claim.bytes;
+        claim.byApplication.forEach((application, bytes) -> claimedByApplication.computeIfPresent(application,
+                (same, claimed) -> claimed.equals(bytes) ? null : claimed - bytes));
         claim.put.forEach(name -> release(name, 0));
         claim.removed.forEach(name -> release(name, 1));
     }
 
     /** Whether no write is in progress. */
     public boolean isUnclaimed() {
-        return inProgress.isEmpty() && claimedProperties == 0 && claimedBytes == 0;
+        return inProgress.isEmpty() && claimedProperties == 0 && claimedBytes == 0 && claimedByApplication.isEmpty();
     }
 
     private void release(String name, int removals) {
@@ -143,6 +174,7 @@ public final class StoreCapacity {
     private Claim growth(Map<String, Long> way, StampedCommand command, PublishedState state) {
         long properties = 0;
         long bytes = 0;
+        Map<String, Long> byApplication = new HashMap<>();
         for (var change : way.entrySet()) {
             Property now = state.find(change.getKey());
             long before = PublishedState.sizeBytes(now);
@@ -155,8 +187,15 @@ public final class StoreCapacity {
             }
             properties += Long.signum(after) - Long.signum(least);
             bytes += after - least;
+            String application = limits.applicationBytes() == StoreLimits.UNLIMITED ? null : applicationOf(change.getKey());
+            if (application != null) {
+                byApplication.merge(application, after - least, Long::sum);
+            }
         }
-        return new Claim(properties, bytes);
+        byApplication.values().removeIf(growth -> growth <= 0);
+        Claim claim = new Claim(properties, bytes);
+        claim.byApplication.putAll(byApplication);
+        return claim;
     }
 
     /**

@@ -77,6 +77,11 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
                 expectedRevision, compares, changes, otherwise);
     }
 
+    /** The same, with another idempotency key. */
+    public Transaction withKey(String idempotencyKey) {
+        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);
+    }
+
     /** The same, with another comment. */
     public Transaction commented(String comment) {
         return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);

@@ -99,10 +99,15 @@ public sealed class VisibleState permits ClearState {
         return stored.history().oldestRevision();
     }
 
-    /** Null if it does not exist yet. It has no changes if it only concerns plans or proposals. */
+    /** As {@link History#find}. It has no changes if it only concerns plans, proposals or tokens. */
     public @Nullable Revision findRevision(long revision) {
         Revision found = stored.history().find(revision);
         return found == null ? null : InternalNames.without(found);
+    }
+
+    /** As {@link History#firstAfter}. */
+    public @Nullable Long firstRevisionAfter(long revision) {
+        return stored.history().firstAfter(revision);
     }
 
     /** The oldest first. */
@@ -177,6 +182,11 @@ public sealed class VisibleState permits ClearState {
             revision.changes().forEach(it -> since.add(Plans.nameOf(it.name())));
         }
         return dropped;
+    }
+
+    /** The tokens of all applications, the oldest first. */
+    public List<Token> tokens() {
+        return Token.in(stored);
     }
 
     /** Those that wait for approval, the newest first. */

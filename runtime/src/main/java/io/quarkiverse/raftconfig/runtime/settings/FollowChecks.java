@@ -8,14 +8,16 @@ import java.util.function.BiConsumer;
 
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 
 /**
  * The rules for the settings of followers, and of the nodes that serve them.
  *
+ * @param profiles that are active
  * @param problems called with the name of each invalid setting and the reason
  */
-record FollowChecks(RaftConfigSettings settings, PeerTls tls, BiConsumer<String, String> problems) {
+record FollowChecks(RaftConfigSettings settings, PeerTls tls, List<String> profiles, BiConsumer<String, String> problems) {
 
     private static final int FOLLOWERS_MAX = 100_000;
 
@@ -54,13 +56,30 @@ record FollowChecks(RaftConfigSettings settings, PeerTls tls, BiConsumer<String,
             problem("follow", "must be a list of host:port, separated by commas, with the " + key("followers.port")
                     + " of each node. An IPv6 address is in brackets, and there is no id in front");
         }
+        if (tls.applicationToken() != null) {
+            checkScope(tls.applicationToken().scope());
+        }
         checkNotSet("members", settings.members());
         checkNotSet("join", settings.join());
         checkNotSet("discovery.service", settings.discovery().service());
         if (!tls.allowsFollowing() && settings.followToken().isEmpty()) {
             problem("follow", "needs a proof that this node may follow. Set " + key("follow-token") + " to a token, which is "
-                    + "created with: " + TlsSettings.TOKEN_COMMAND + ". If this is the application of the members itself, set "
+                    + "created " + TlsSettings.HOW_TO_CREATE + ". If this is the application of the members itself, set "
                     + key("peer.secret") + " as they have it");
+        }
+    }
+
+    /** Otherwise the application would start without values that are stored for it. */
+    private void checkScope(Scope scope) {
+        settings.application().filter(name -> !name.equals(scope.application())).ifPresent(name -> problem("follow-token",
+                "is for the application " + scope.application() + ", but " + key("application") + " is "
+                        + PropertyName.printable(name) + ". Use a token of that application, or remove " + key("application")));
+        List<String> missing = profiles.stream().filter(profile -> !scope.has(profile)).toList();
+        if (!missing.isEmpty()) {
+            problem("follow-token",
+                    "covers the profiles " + String.join(", ", scope.profiles()) + ", but the application also runs with "
+                            + PropertyName.shortened(missing, profile -> profile)
+                            + ". Create a token that has all active profiles in \"profiles\"");
         }
     }
 
@@ -93,6 +112,8 @@ record FollowChecks(RaftConfigSettings settings, PeerTls tls, BiConsumer<String,
             problem("followers.port",
                     "needs " + key("peer.secret") + ", by which followers recognize this node. Create it with: "
                             + "openssl rand -base64 32");
+        } else if (followers.port().isPresent() && !followers.sharedToken() && !tls.hasCredentials()) {
+            problem("followers.shared-token", "is false, so no follower could connect without TLS. Set " + key("peer.secret"));
         }
     }
 

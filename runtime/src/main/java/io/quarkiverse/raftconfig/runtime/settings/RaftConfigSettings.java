@@ -31,7 +31,7 @@ public interface RaftConfigSettings {
      * against sources with a lower ordinal, such as `application.properties`. With a name, `health.readiness` defaults to
      * `once`.
      */
-    @ConfigDocDefault("none")
+    @ConfigDocDefault("the name in follow-token, if that is a token for one application")
     Optional<String> application();
 
     /**
@@ -58,7 +58,7 @@ public interface RaftConfigSettings {
 
     /**
      * The addresses, as `host:port`, of nodes that this one follows, with their `followers.port`. One name with many addresses
-     * is enough. A follower gets all properties and every change. It is not a member: it has no vote and needs no data
+     * is enough. A follower gets the properties and every change. It is not a member: it has no vote and needs no data
      * directory. It needs the `peer.secret` of those nodes, or a `follow-token`.
      */
     @ConfigDocDefault("none: this node is a member")
@@ -66,8 +66,9 @@ public interface RaftConfigSettings {
 
     /**
      * A token that allows this node to follow the nodes in `follow`, and nothing else. Use it instead of `peer.secret` for
-     * other applications. The command `token` creates it from the secret. Set it from a Kubernetes Secret or an environment
-     * variable.
+     * other applications. `POST /applications/orders/tokens` creates one with which `orders` gets only its own and the shared
+     * properties. The command `token` prints the shared token, which reads all properties. Set it from a Kubernetes Secret or
+     * an environment variable.
      */
     @ConfigDocDefault("none")
     Optional<String> followToken();
@@ -189,7 +190,7 @@ public interface RaftConfigSettings {
 
         /**
          * The port for followers; `0` takes a free one. Members can open it, and so can followers that have the `peer.secret`.
-         * Everyone with that secret or a `follow-token` can read all properties there.
+         * Everyone with that secret or the shared token can read all properties there.
          */
         @ConfigDocDefault("none: nobody can follow this node")
         OptionalInt port();
@@ -200,6 +201,13 @@ public interface RaftConfigSettings {
          */
         @WithDefault("1000")
         int max();
+
+        /**
+         * Whether followers may use the shared token, or connect without TLS. Both read all properties. Set it to `false` on
+         * all nodes that serve, once `GET /applications` shows that no instance needs it.
+         */
+        @WithDefault("true")
+        boolean sharedToken();
 
         /**
          * The beginnings of the property names that followers may write, such as `orders.`. The setting of the member that
@@ -480,6 +488,13 @@ public interface RaftConfigSettings {
         /** The most bytes of all names and values together. */
         @WithDefault("16M")
         MemorySize stateSize();
+
+        /**
+         * The most bytes of the own properties of one application, such as `%orders.x`, with their plans and proposals. A
+         * property counts with its name, value, author and comment, and 64 bytes more. The leader's setting applies.
+         */
+        @ConfigDocDefault("none: one application can fill the store")
+        Optional<MemorySize> applicationSize();
 
         /** The most changes and comparisons in one write. */
         @WithDefault("128")

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,12 +21,14 @@ import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.wire.FeedSettings;
 import io.quarkiverse.raftconfig.cluster.wire.WireSettings;
+import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.RestrictedNames;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
@@ -34,6 +37,7 @@ import io.quarkiverse.raftconfig.raft.codec.SharedSecret;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkus.runtime.LaunchMode;
+import io.quarkus.runtime.configuration.MemorySize;
 
 /**
  * The settings of one start: checked, and with the defaults of the launch mode.
@@ -86,20 +90,33 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
         return found;
     }
 
+    /** The setting {@code application}, or else the name in the token. */
+    public Optional<String> application() {
+        return mapping.application().or(() -> Optional.ofNullable(scope()).map(Scope::application));
+    }
+
+    /** Null unless {@code follow-token} is a token for one application. */
+    public @Nullable Scope scope() {
+        return tls.applicationToken() == null ? null : tls.applicationToken().scope();
+    }
+
     /** The profiles whose stored properties the application reads, if these are {@code active}. The first one wins. */
     public List<String> profiles(List<String> active) {
-        return Stream.concat(mapping.application().stream(), active.stream()).distinct().toList();
+        return Stream.concat(application().stream(), active.stream()).distinct().toList();
     }
 
     public Keyring keyring() {
+        Stream<String> previous = mapping.secrets().previousKeys().orElse(List.of()).stream().map(SharedSecret::of);
         return new Keyring(mapping.secrets().key().map(SharedSecret::of).orElse(null),
-                mapping.secrets().previousKeys().orElse(List.of()).stream().map(SharedSecret::of).toList());
+                Stream.concat(previous, Stream.ofNullable(tls.applicationToken()).map(ApplicationToken::secretsKey)).toList());
     }
 
     public WriteLimits writeLimits() {
         RaftConfigSettings.Limits limits = mapping.limits();
         return new WriteLimits(limits.nameSize(), (int) limits.valueSize().asLongValue(),
-                new StoreLimits(limits.properties(), limits.stateSize().asLongValue()), limits.transactionOperations(),
+                new StoreLimits(limits.properties(), limits.stateSize().asLongValue(),
+                        limits.applicationSize().map(MemorySize::asLongValue).orElse(StoreLimits.UNLIMITED)),
+                limits.transactionOperations(),
                 (int) limits.transactionSize().asLongValue(), (int) limits.importSize().asLongValue(),
                 mapping.idempotency().age().toMillis(),
                 mapping.checks().unchecked() == RaftConfigSettings.Checks.Unchecked.REJECT);

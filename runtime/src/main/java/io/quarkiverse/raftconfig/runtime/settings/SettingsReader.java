@@ -183,7 +183,7 @@ public final class SettingsReader {
         NodeId nodeId = nodeId(settings);
         StatefulSetPods pods = pods(settings);
         SortedMap<NodeId, String> members = pods == null ? members(settings) : pods.members();
-        PeerTls tls = TlsSettings.read(settings.peer(), settings.followToken(), launchMode.isDevOrTest(),
+        PeerTls tls = TlsSettings.read(settings, launchMode.isDevOrTest(),
                 name -> TlsSettings.files(name, context), this::problem);
         if (!tls.allowsPeers() && (members.size() > 1 || settings.join().isPresent())) {
             problem("peer.secret", "is not set. " + TlsSettings.REQUIRED);
@@ -191,7 +191,8 @@ public final class SettingsReader {
         checkApplication(settings);
         checkJoining(settings);
         if (!Settings.isOnItsOwn(launchMode, settings)) {
-            new FollowChecks(settings, tls, this::problem).check(!launchMode.isDevOrTest() && isBlank("follow"));
+            new FollowChecks(settings, tls, context.getProfiles(), this::problem)
+                    .check(!launchMode.isDevOrTest() && isBlank("follow"));
         }
         checkNumbers(settings);
         checkDurations(settings);
@@ -204,16 +205,17 @@ public final class SettingsReader {
             throw new ConfigurationException("The settings of quarkus.raft-config can't be used:\n  - "
                     + String.join("\n  - ", problems.values()), new TreeSet<>(problems.keySet()));
         }
-        return new Settings(launchMode, nodeId, members, pods, tls, dataDir(settings), readiness(settings), settings, seen,
+        return new Settings(launchMode, nodeId, members, pods, tls, dataDir(settings), readiness(settings, tls), settings, seen,
                 given, TimeLimits.ofThisProcess());
     }
 
-    private Readiness readiness(RaftConfigSettings settings) {
+    private Readiness readiness(RaftConfigSettings settings, PeerTls tls) {
         ConfigValue given = context.getValue(key("health.readiness"));
         Readiness readiness = settings.health().readiness();
         boolean isDefault = readiness == Readiness.LEADER
                 && (given == null || given.getValue() == null || given.getConfigSourceOrdinal() == Integer.MIN_VALUE);
-        return isDefault && settings.application().isPresent() ? Readiness.ONCE : readiness;
+        boolean hasName = settings.application().isPresent() || tls.applicationToken() != null;
+        return isDefault && hasName ? Readiness.ONCE : readiness;
     }
 
     private void checkApplication(RaftConfigSettings settings) {
@@ -370,6 +372,7 @@ public final class SettingsReader {
     private void checkSizes(RaftConfigSettings settings) {
         RaftConfigSettings.Limits limits = settings.limits();
         size("limits.state-size", limits.stateSize(), BYTES_MAX, "1G");
+        limits.applicationSize().ifPresent(bytes -> size("limits.application-size", bytes, BYTES_MAX, "1G"));
         size("limits.import-size", limits.importSize(), ENTRY_BYTES_MAX, ENTRY_MAX);
         size("snapshot.size", settings.snapshot().size(), SNAPSHOT_BYTES_MAX, "64M");
         if (size("limits.value-size", limits.valueSize(), ENTRY_BYTES_MAX, ENTRY_MAX)

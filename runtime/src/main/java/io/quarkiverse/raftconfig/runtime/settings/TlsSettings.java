@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFiles;
@@ -32,19 +33,21 @@ public final class TlsSettings {
             + key("peer.insecure")
             + "=true to communicate without TLS: then anyone who reaches the peer port can write every property";
 
-    static final String TOKEN_COMMAND = "java -jar quarkus-app/quarkus-run.jar raft-config-tool token";
+    static final String HOW_TO_CREATE = "with POST /applications/{application}/tokens. The shared token is printed by: "
+            + "java -jar quarkus-app/quarkus-run.jar raft-config-tool token";
 
     private TlsSettings() {
     }
 
     /**
-     * @param token the setting {@code follow-token}
      * @param insecure the default of {@code peer.insecure} without a secret or certificate
      * @param buckets TLS configurations, by name
      * @param problems called with the name of each invalid setting and the reason, never with a secret
      */
-    static PeerTls read(RaftConfigSettings.Peer peer, Optional<String> token, boolean insecure,
-            Function<String, TlsFiles> buckets, BiConsumer<String, String> problems) {
+    static PeerTls read(RaftConfigSettings settings, boolean insecure, Function<String, TlsFiles> buckets,
+            BiConsumer<String, String> problems) {
+        RaftConfigSettings.Peer peer = settings.peer();
+        Optional<String> token = settings.followToken();
         String secret = peer.secret().map(it -> SharedSecret.checked("peer.secret", it, problems)).orElse(null);
         String previous = peer.previousSecret().map(it -> SharedSecret.checked("peer.previous-secret", it, problems))
                 .orElse(null);
@@ -67,17 +70,22 @@ public final class TlsSettings {
         TlsFiles files = name == null ? null : buckets.apply(name);
         Optional.ofNullable(files).map(TlsFiles::problem)
                 .ifPresent(problem -> problems.accept("peer.tls-configuration-name", problem));
-        return new PeerTls(secret, previous, token.map(it -> token(it, problems)).orElse(null), files,
+        return new PeerTls(secret, previous,
+                token.filter(it -> !ApplicationToken.isMeant(it)).map(it -> parsed(it, FollowToken::parse, problems))
+                        .orElse(null),
+                token.filter(ApplicationToken::isMeant).map(it -> parsed(it, ApplicationToken::parse, problems)).orElse(null),
+                files,
                 peer.identity() == Identity.NODE,
-                peer.insecure().orElse(insecure && secret == null && name == null && token.isEmpty()));
+                peer.insecure().orElse(insecure && secret == null && name == null && token.isEmpty()),
+                settings.followers().sharedToken());
     }
 
-    private static @Nullable FollowToken token(String setting, BiConsumer<String, String> problems) {
+    private static <T> @Nullable T parsed(String token, Function<String, T> parser, BiConsumer<String, String> problems) {
         try {
-            return FollowToken.parse(setting);
+            return parser.apply(token);
         } catch (IllegalArgumentException e) {
             problems.accept("follow-token", "is not valid: the token " + e.getMessage()
-                    + ". Copy all of it, or create it again from the secret of the nodes with: " + TOKEN_COMMAND);
+                    + ". Copy all of it, or create a new one " + HOW_TO_CREATE);
             return null;
         }
     }

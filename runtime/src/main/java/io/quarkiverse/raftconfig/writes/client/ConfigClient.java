@@ -9,6 +9,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.ReadOptions;
@@ -22,9 +24,11 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.writes.CallerName;
 import io.quarkiverse.raftconfig.writes.StoredSecrets;
+import io.quarkiverse.raftconfig.writes.Tokens;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.Writer;
@@ -171,6 +175,22 @@ public final class ConfigClient {
     /** As {@link StoredSecrets#encrypt}. */
     public Uni<StoredSecrets.Done> encryptStoredSecrets(String by, boolean acceptsUnreadable, Duration timeout) {
         return uni(() -> new StoredSecrets(calls, validator, acceptsUnreadable).encrypt(by, timeout));
+    }
+
+    /** As {@link Tokens#create}. */
+    public Uni<Tokens.Created> createToken(String application, List<String> profiles, String by, @Nullable String comment,
+            Duration timeout) {
+        return uni(() -> new Tokens(calls).create(application, profiles, by, comment, timeout));
+    }
+
+    /** As {@link Tokens#withdraw}. */
+    public Uni<Long> withdrawToken(String application, String id, String by, Duration timeout) {
+        return uni(() -> new Tokens(calls).withdraw(application, id, by, timeout));
+    }
+
+    /** As {@link Node#scope}. */
+    public @Nullable Scope scope() {
+        return calls.node().scope();
     }
 
     /** The cluster of this node; empty until it belongs to one. On a follower it changes if the cluster is replaced. */

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.writes.client;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -105,7 +106,8 @@ public final class Watch implements AutoCloseable {
             if (place + 1 < state.oldestRevision()) {
                 return reset(state);
             }
-            Revision revision = state.findRevision(++place);
+            place = Objects.requireNonNullElse(state.firstRevisionAfter(place), state.revision());
+            Revision revision = state.findRevision(place);
             Revision visible = revision == null ? null : below(revision);
             if (visible != null) {
                 return new WatchEvent.Change(visible);

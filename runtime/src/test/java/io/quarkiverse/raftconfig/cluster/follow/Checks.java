@@ -32,12 +32,16 @@ final class Checks {
         if (truth == null) {
             throw failure("a follower shows a revision that never was", follower);
         }
-        require(truth.properties().equals(state.properties())
-                && truth.propertiesHash() == state.propertiesHash() && truth.sizeBytes() == state.sizeBytes()
-                && truth.namesRevision() == state.namesRevision(), "a follower shows a state that never was", follower);
-        require(state.history().newestRevision() == state.revision() && state.history().newestFirst().stream().limit(1)
-                .allMatch(it -> it.equals(truth.history().find(it.revision()))),
-                "a follower shows a history that never was", follower);
+        if (follower.scope != null) {
+            tree.company().requireScopeOf(truth, state, follower);
+        } else {
+            require(truth.properties().equals(state.properties())
+                    && truth.propertiesHash() == state.propertiesHash() && truth.sizeBytes() == state.sizeBytes()
+                    && truth.namesRevision() == state.namesRevision(), "a follower shows a state that never was", follower);
+            require(state.history().newestRevision() == state.revision() && state.history().newestFirst().stream().limit(1)
+                    .allMatch(it -> it.equals(truth.history().find(it.revision()))),
+                    "a follower shows a history that never was", follower);
+        }
         Long seen = follower.seen.put(after.cluster(), state.revision());
         require(seen == null || seen <= state.revision(), "the revision of a follower falls", follower);
         if (before != null) {
@@ -67,9 +71,10 @@ final class Checks {
     void write(Follower follower) {
         FeedStatus begun = follower.feedStatus();
         if (begun != null) {
-            String name = "write." + ++lastWrite;
+            String prefix = follower.scope == null ? "write." : follower.scope.prefix() + "write.";
+            String name = prefix + ++lastWrite;
             Transaction change = new Transaction("bob", null, null, List.of(new Change(name, "1", Expectation.none()),
-                    new Change("write." + (lastWrite - 20), null, Expectation.none())));
+                    new Change(prefix + (lastWrite - 20), null, Expectation.none())));
             InSession write = new InSession(lastWrite, 1, begun.state().lastApplied(), change);
             follower.ask(new Question.Write(begun.cluster(), Bytes.wrap(CommandCodec.encode(write))), reply -> {
                 FeedStatus now = follower.feedStatus();
@@ -95,7 +100,8 @@ final class Checks {
         ClusterId cluster = tree.truth.living().id;
         long acknowledged = tree.truth.living().acknowledged;
         // Every other one is for a dry run.
-        Bytes dryRun = tree.counts.getOrDefault("reads", 0L) % 2 == 0 ? null : Bytes.wrap(new byte[] { 1 });
+        Bytes dryRun = tree.counts.getOrDefault("reads", 0L) % 2 == 0 || follower.scope != null ? null
+                : Bytes.wrap(new byte[] { 1 });
         follower.ask(new Question.Read(dryRun), reply -> {
             FeedStatus now = follower.feedStatus();
             if (reply instanceof Reply.ReadAt && now != null) {
@@ -166,7 +172,7 @@ final class Checks {
                 Frame.Report::and);
     }
 
-    private void require(boolean holds, String what, Node where) {
+    void require(boolean holds, String what, Node where) {
         if (!holds) {
             throw failure(what, where);
         }

@@ -10,12 +10,15 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Scope;
 
 /** The host of a {@link Following}: what a follower does with its effects. */
 final class Follower extends Node {
     private final FollowSettings settings;
     private final int followersMax;
     private final Build build;
+    /** Null unless it has a token for one application. */
+    final @Nullable Scope scope;
     private final Map<Long, Link> sources = new HashMap<>();
     private Following following;
     private long wakeAt = Long.MAX_VALUE;
@@ -25,18 +28,23 @@ final class Follower extends Node {
     /** What the application has seen since the process started. */
     final Map<Object, Long> seen = new HashMap<>();
 
-    Follower(Tree tree, FollowSettings settings, int followersMax, Build build) {
+    Follower(Tree tree, FollowSettings settings, int followersMax, Build build, @Nullable Scope scope) {
         super(tree, settings.address() == null ? "" : settings.address(), followersMax);
         this.settings = settings;
         this.followersMax = followersMax;
         this.build = build;
+        this.scope = scope;
         this.following = new Following(settings, serving, tree.generator);
+    }
+
+    Proof proof() {
+        return scope == null ? Proof.PEER : Proof.ofToken(Company.keyOf(scope));
     }
 
     void start() {
         isUp = true;
         seen.clear();
-        serving = new Serving(followersMax);
+        serving = tree.newServing(address, followersMax);
         following = new Following(settings, serving, tree.generator);
         following.runs(build);
         step(new FollowInput.TimePassed());
@@ -139,6 +147,9 @@ final class Follower extends Node {
             } else {
                 check(check.build(), asker);
             }
+            return;
+        } else if (frame instanceof Frame.Try request) {
+            tree.company().tried(this, request);
             return;
         } else if (frame instanceof Frame.Alive alive) {
             boolean isBehind = ownStatus != null && ownStatus.cluster().equals(alive.cluster())

@@ -31,7 +31,7 @@ class FollowersTest {
         // when followers write, read and look for sources all the time
         SortedMap<String, Long> counts = new TreeMap<>();
         for (long seed = first; seed < first + count; seed++) {
-            run(seed).forEach((what, times) -> counts.merge(what, times, Long::sum));
+            run(new Tree(seed, FEW)).forEach((what, times) -> counts.merge(what, times, Long::sum));
         }
 
         // then no check has failed, and together the runs have seen everything
@@ -42,8 +42,25 @@ class FollowersTest {
                 .doesNotContainKeys("MALFORMED", "DIFFERENT");
     }
 
-    private static SortedMap<String, Long> run(long seed) {
-        Tree tree = new Tree(seed, FEW);
+    @Test
+    void holdersOfTokensGetTheirScopeAndNothingElse() {
+        // given the same faults, and followers of two applications with tokens of their own
+        long first = Long.getLong("follow.first", 1);
+        long count = Long.getLong("follow.seeds", SEEDS);
+
+        // when people write, plan, propose, approve, roll back, try values, change keys and withdraw tokens
+        SortedMap<String, Long> counts = new TreeMap<>();
+        for (long seed = first; seed < first + count; seed++) {
+            run(new Tree(seed, FEW, true)).forEach((what, times) -> counts.merge(what, times, Long::sum));
+        }
+
+        // then no holder has got a marked byte or a wrong state, and together the runs have seen everything
+        System.out.println(count + " seeds with holders: " + counts);
+        assertThat(counts).containsKeys("steps of holders", "empty steps", "trials of holders", "rollbacks", "keys changed",
+                "clusters changed", "merged steps", "resumes", "REJECTED").doesNotContainKeys("MALFORMED", "DIFFERENT");
+    }
+
+    private static SortedMap<String, Long> run(Tree tree) {
         tree.followers.forEach(Follower::start);
         tree.runFaulty(60_000);
         tree.heal();

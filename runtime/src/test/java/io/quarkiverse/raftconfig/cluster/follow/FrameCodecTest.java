@@ -49,6 +49,8 @@ class FrameCodecTest {
         Map<Frame, String> golden = new LinkedHashMap<>();
         golden.put(new Frame.Follow(-1, null), "00 01 01 00000009 ffffffffffffffff 00");
         golden.put(new Frame.Follow(5, "a:1"), "00 01 01 00000010 0000000000000005 01 00000003 613a31");
+        golden.put(new Frame.Follow(5, "a:1", true), "00 02 01 00000011 0000000000000005 01 00000003 613a31 01");
+        golden.put(new Frame.Rejected(), "00 01 0e 00000000");
         golden.put(new Frame.Resume(CLUSTER, null), "00 01 02 00000011 " + CLUSTER_HEX + " 00");
         golden.put(new Frame.Resume(CLUSTER, new ResumePoint(7, -2, 3)),
                 "00 01 02 00000029 " + CLUSTER_HEX + " 01 0000000000000007 fffffffffffffffe 0000000000000003");

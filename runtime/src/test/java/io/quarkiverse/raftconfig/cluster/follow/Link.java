@@ -7,7 +7,7 @@ final class Link {
     private static final int ROOM_BYTES = 64 * 1024;
 
     final Node above;
-    final Node below;
+    final Follower below;
     /** Its number at the source, and at the follower. */
     final long aboveId;
     final long belowId;
@@ -23,7 +23,7 @@ final class Link {
     /** Whether the first step after the connection was opened has begun. */
     boolean hasBegun;
 
-    Link(VirtualTime time, Node above, Node below, long aboveId, long belowId, long latencyMicros) {
+    Link(VirtualTime time, Node above, Follower below, long aboveId, long belowId, long latencyMicros) {
         this.time = time;
         this.above = above;
         this.below = below;
@@ -43,6 +43,9 @@ final class Link {
     /** From the source to the follower. */
     void sendDown(Frame frame) {
         for (byte[] packet : Packets.of(frame)) {
+            if (below.scope != null) {
+                above.tree.company().requireNoMark(below, packet, "a frame to a holder");
+            }
             inBuffer += packet.length;
             above.bytesSent += packet.length;
             sentUntilMicros = Math.max(sentUntilMicros, time.nowMicros()) + packet.length * 1_000L / bytesPerMilli;

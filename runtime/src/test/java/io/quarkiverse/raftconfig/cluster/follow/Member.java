@@ -78,7 +78,7 @@ final class Member extends Node {
 
     void restart() {
         isUp = true;
-        serving = new Serving(tree.options.followersOfMember());
+        serving = tree.newServing(address, tree.options.followersOfMember());
         limit();
         publish();
     }

@@ -30,7 +30,7 @@ abstract class Node {
     Node(Tree tree, String address, int followersMax) {
         this.tree = tree;
         this.address = address;
-        this.serving = new Serving(followersMax);
+        this.serving = tree.newServing(address, followersMax);
     }
 
     /** Sends all that there is, to all that have room. */
@@ -84,14 +84,13 @@ abstract class Node {
     }
 
     final void receivedFromBelow(Link link, Frame frame) {
-        if (frame instanceof Frame.Answer answer) {
-            Optional.ofNullable(questions.remove(new Ticket(link.aboveId, answer.id())))
-                    .ifPresent(it -> it.accept(answer.reply()));
-        }
         if (followers.containsKey(link.aboveId)) {
-            FollowInput.Ask ask = serving.received(tree.now(), link.aboveId, frame, true);
-            if (ask != null) {
-                asked(ask);
+            Frame left = serving.received(tree.now(), link.aboveId, frame, link.below.proof());
+            if (left instanceof Frame.Ask ask) {
+                asked(new FollowInput.Ask(new Ticket(link.aboveId, ask.id()), ask.timeoutMillis(), ask.question()));
+            } else if (left instanceof Frame.Answer answer) {
+                Optional.ofNullable(questions.remove(new Ticket(link.aboveId, answer.id())))
+                        .ifPresent(it -> it.accept(answer.reply()));
             }
             if (frame instanceof Frame.Follow follow && follow.address() != null) {
                 // Another follower may have been referred to this one.
@@ -109,7 +108,7 @@ abstract class Node {
     }
 
     final void answer(Ticket ticket, Reply reply) {
-        serving.answer(ticket, reply);
+        serving.answer(tree.now(), ticket, reply);
         drain();
     }
 

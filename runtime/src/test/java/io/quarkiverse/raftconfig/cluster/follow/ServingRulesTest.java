@@ -71,7 +71,7 @@ class ServingRulesTest {
     @Test
     void whoMayNotServeIsNoAddressForOthers() {
         publish();
-        serving.received(now, 1, new Frame.Follow(1, "forged:1"), false);
+        serving.received(now, 1, new Frame.Follow(1, "forged:1"), Proof.SHARED_TOKEN);
         follow(2, null);
         follow(3, null);
         assertThat(frames(3)).containsExactly(new Frame.Refer(List.of()));
@@ -116,8 +116,8 @@ class ServingRulesTest {
         publish();
         follow(1, null);
         follow(2, null);
-        serving.received(now, 1, new Frame.Builds(List.of(orders)), false);
-        serving.received(now, 2, new Frame.Builds(List.of(orders)), false);
+        serving.received(now, 1, new Frame.Builds(List.of(orders)), Proof.SHARED_TOKEN);
+        serving.received(now, 2, new Frame.Builds(List.of(orders)), Proof.SHARED_TOKEN);
         now += Timing.ALIVE_MILLIS;
         report(2, new Frame.Report(1, 0));
 
@@ -131,7 +131,7 @@ class ServingRulesTest {
         publish();
         follow(1, "one:1");
 
-        serving.received(now, 1, new Frame.Builds(builds("a", 400)), true);
+        serving.received(now, 1, new Frame.Builds(builds("a", 400)), Proof.PEER);
 
         assertThat(Build.announced(serving.census().builds(), own)).hasSize(401).contains(own).doesNotContain(Build.UNKNOWN);
         assertThat(serving.ask(1, 1_000, new Question.Check(new Build("a399", "1"), Bytes.EMPTY, null))).isEqualTo(1);
@@ -143,16 +143,16 @@ class ServingRulesTest {
         Build own = new Build("zoo", "1");
         publish();
         follow(1, "one:1");
-        serving.received(now, 1, new Frame.Builds(builds("a", 1_024)), true);
+        serving.received(now, 1, new Frame.Builds(builds("a", 1_024)), Proof.PEER);
         assertThat(serving.census().builds()).hasSize(1_024).doesNotContain(Build.UNKNOWN);
 
         // when there is one more: on this node, on another follower, or on the same one
         assertThat(Build.announced(serving.census().builds(), own)).hasSize(1_024).contains(own, Build.UNKNOWN);
         follow(2, "two:1");
-        serving.received(now, 2, new Frame.Builds(builds("b", 1)), true);
+        serving.received(now, 2, new Frame.Builds(builds("b", 1)), Proof.PEER);
         assertThat(serving.census().builds()).hasSize(1_024).contains(Build.UNKNOWN);
         serving.closed(2);
-        serving.received(now, 1, new Frame.Builds(builds("a", 1_025)), true);
+        serving.received(now, 1, new Frame.Builds(builds("a", 1_025)), Proof.PEER);
         assertThat(serving.census().builds()).hasSize(1_024).contains(Build.UNKNOWN);
     }
 
@@ -165,11 +165,11 @@ class ServingRulesTest {
     }
 
     private void follow(long link, @Nullable String address) {
-        serving.received(now, link, new Frame.Follow(link, address), true);
+        serving.received(now, link, new Frame.Follow(link, address), Proof.PEER);
     }
 
     private void report(long link, Frame.Report below) {
-        serving.received(now, link, below, true);
+        serving.received(now, link, below, Proof.PEER);
     }
 
     private List<Frame> frames(long link) {

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cluster.follow;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 
 /** Three members and their followers, in one thread and virtual time. The same seed gives the same run. */
@@ -31,6 +33,8 @@ final class Tree {
     final List<Follower> followers = new ArrayList<>();
     final SortedMap<String, Long> counts = new TreeMap<>();
     Member leader;
+    /** Null unless some followers have tokens for one application. */
+    private final @Nullable Company company;
     private boolean isFaulty;
     /** Whether the members that a recovery has left behind go on as if nothing had happened. */
     boolean isFormerClusterAlive;
@@ -44,11 +48,17 @@ final class Tree {
     }
 
     Tree(long seed, Options options) {
+        this(seed, options, false);
+    }
+
+    /** @param hasHolders whether each second follower that does not serve has a token for one application */
+    Tree(long seed, Options options, boolean hasHolders) {
         this.seed = seed;
         this.options = options;
         this.random = new Random(seed);
         this.generator = new SplittableRandom(seed);
         this.truth = new Truth(random);
+        this.company = hasHolders ? new Company(this) : null;
         for (String name : List.of("a", "b", "c")) {
             members.add(new Member(this, name));
         }
@@ -60,9 +70,11 @@ final class Tree {
         }
         for (int i = 0; i < options.followers; i++) {
             String address = i < options.serving ? "f" + i : null;
+            Scope scope = hasHolders && address == null && i % 2 == 0 ? Company.SCOPES.get(i / 2 % Company.SCOPES.size())
+                    : null;
             followers.add(new Follower(this, new FollowSettings(addresses, address, 10_000, options.moveMillis / 2,
                     options.moveMillis * 3 / 2), address == null ? 0 : options.followersMax,
-                    BUILDS.get(i % BUILDS.size())));
+                    scope == null ? BUILDS.get(i % BUILDS.size()) : Company.buildOf(scope), scope));
         }
         members.forEach(Member::limit);
         every(1_000, () -> members.forEach(Member::publish));
@@ -71,6 +83,18 @@ final class Tree {
             members.forEach(Node::tick);
             followers.subList(0, options.serving).forEach(Node::tick);
         });
+    }
+
+    Company company() {
+        return Objects.requireNonNull(company);
+    }
+
+    boolean isFaulty() {
+        return isFaulty;
+    }
+
+    Serving newServing(String address, int followersMax) {
+        return new Serving(followersMax, company == null ? null : company.authorityOf(address));
     }
 
     long now() {
@@ -111,7 +135,11 @@ final class Tree {
     }
 
     void change() {
-        truth.change(now());
+        if (company == null) {
+            truth.change(now());
+        } else {
+            company.change();
+        }
         checks.latencies.committed(truth.living().newest().revision(), now());
         committed();
     }
@@ -209,6 +237,10 @@ final class Tree {
     /** All faults end, except that one member may never hear from the others again. */
     void heal() {
         isFaulty = false;
+        if (company != null) {
+            company.grantAll();
+            committed();
+        }
         isFormerClusterAlive = false;
         for (Member member : members) {
             member.isCut = false;

@@ -76,7 +76,11 @@ final class Truth {
 
     /** Applies {@code command} as the leader would. */
     Outcome apply(StampedCommand command, long now) {
-        return living().apply(command.stamped(new Transaction.Stamp(now, 100, 60_000, HISTORY)));
+        return apply(command, now, HISTORY);
+    }
+
+    Outcome apply(StampedCommand command, long now, HistoryLimits history) {
+        return living().apply(command.stamped(new Transaction.Stamp(now, 100, 60_000, history)));
     }
 
     /** A few properties change. */

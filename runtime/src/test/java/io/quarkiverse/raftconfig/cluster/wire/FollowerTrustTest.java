@@ -258,7 +258,7 @@ class FollowerTrustTest {
 
         assertThatThrownBy(() -> FollowToken.parse(text.substring(0, 50) + other + text.substring(51)))
                 .hasMessageContaining("was changed");
-        assertThatThrownBy(() -> FollowToken.parse(NEW)).hasMessage("does not begin with raftfollow_");
+        assertThatThrownBy(() -> FollowToken.parse(NEW)).hasMessage("does not begin with raftapp_ or raftfollow_");
     }
 
     private static FeedNode.End accepted(FeedNode source) {

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,33 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 class StoreCapacityTest {
     private final ConfigState state = new ConfigState();
     private StoreCapacity capacity = new StoreCapacity(new StoreLimits(3, 1_000));
+
+    @Test
+    void anApplicationThatIsFullLeavesRoomForOthers() {
+        // given room for three small properties of each application, and one with a property and a plan
+        capacity = new StoreCapacity(new StoreLimits(100, 100_000, 280));
+        ConfigState store = new ConfigState();
+        store.apply(1, CommandCodec.encode(putting("%orders.a", "%until+20991227T000000Z--orders.a")));
+        store.publish();
+
+        // when a third is in progress, then it has no room for another
+        assertThat(capacity.refusal(putting("%orders.b"), store.published())).isNull();
+        StoreCapacity.Claim claim = capacity.claim(putting("%orders.b"), store.published());
+        assertThat(capacity.refusal(putting("%orders.c"), store.published())).contains("the application orders",
+                "limits.application-size");
+
+        // and it can change what it has, while other applications and shared names have room
+        assertThat(capacity.refusal(putting("%orders.a", "%billing.a", "%prod.a", "%prod.b", "%prod.c", "%prod.d"),
+                store.published())).isNull();
+        capacity.release(claim);
+        assertThat(capacity.isUnclaimed()).isTrue();
+    }
+
+    private static Transaction putting(String... names) {
+        return new Transaction("", null, null,
+                Stream.of(names).map(name -> new Transaction.Change(name, "1", Expectation.none())).toList());
+    }
+
     private long index;
 
     @Test

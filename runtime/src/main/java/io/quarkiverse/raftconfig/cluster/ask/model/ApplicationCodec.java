@@ -156,7 +156,9 @@ public final class ApplicationCodec {
 
     /** The lowest version that has fields for all values of {@code census}. */
     public static int version(SortedMap<Build, Instances> census) {
-        if (census.values().stream().anyMatch(instances -> !instances.warnings().isEmpty())) {
+        if (census.values().stream().anyMatch(instances -> !instances.credentials().isEmpty())) {
+            return 4;
+        } else if (census.values().stream().anyMatch(instances -> !instances.warnings().isEmpty())) {
             return 3;
         }
         return census.values().stream()
@@ -176,6 +178,9 @@ public final class ApplicationCodec {
         if (version >= 3) {
             census.values().forEach(instances -> out.all(instances.warnings(), ByteWriter::string));
         }
+        if (version >= 4) {
+            census.values().forEach(instances -> writeMap(out, instances.credentials(), ByteWriter::string, ByteWriter::i64));
+        }
     }
 
     public static SortedMap<Build, Instances> census(ByteReader in, int version) {
@@ -187,6 +192,10 @@ public final class ApplicationCodec {
         }
         if (version >= 3) {
             builds.replaceAll((build, instances) -> instances.withWarnings(texts(in)));
+        }
+        if (version >= 4) {
+            builds.replaceAll(
+                    (build, instances) -> instances.withCredentials(map(in, ByteReader::string, ByteReader::natural)));
         }
         return builds;
     }

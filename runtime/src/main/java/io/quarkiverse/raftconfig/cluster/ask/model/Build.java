@@ -44,6 +44,18 @@ public record Build(String application, String schema, List<String> profiles) im
         this(application, schema, List.of());
     }
 
+    /**
+     * As {@link #UNKNOWN}, for an instance whose token covers these profiles. The names of other applications don't concern it.
+     */
+    public static Build starting(List<String> profiles) {
+        return new Build(UNKNOWN.application, "", profiles);
+    }
+
+    /** Whether it is {@link #UNKNOWN} or {@link #starting}. */
+    public boolean isUnknown() {
+        return application.equals(UNKNOWN.application) && schema.isEmpty();
+    }
+
     /** Distinguishes the builds of one application for people, such as {@code 3fa9c1d2e07b-prod}. */
     public String id() {
         return Stream.concat(Stream.of(schema.substring(0, Math.min(schema.length(), ID_LENGTH))),
@@ -57,7 +69,7 @@ public record Build(String application, String schema, List<String> profiles) im
 
     /** Whether it has {@code profile}. If its profiles are unknown, its name counts as one. */
     public boolean has(String profile) {
-        return profiles.isEmpty() ? application.equals(profile) : profiles.contains(profile);
+        return profiles.isEmpty() || isUnknown() ? application.equals(profile) : profiles.contains(profile);
     }
 
     @Override

@@ -16,11 +16,16 @@ import java.util.stream.Stream;
  * @param failed on how many instances each place can't use the present values; the first {@link #LISTED_MAX}
  * @param rejectedNames for these places, the first {@link #LISTED_MAX} properties that they reject, without profiles
  * @param startupValues by node, its {@code startup.values} unless that is {@code all}; the first {@link #LISTED_MAX}
+ * @param credentials how many of them use each token for one application, by its id, or are {@link #PEER}s. The others use the
+ *        shared token, or follow a node of an earlier version
  * @param warnings about settings with which an instance may miss its values; the first {@link #LISTED_MAX}
  */
 public record Instances(long count, long lowestRevision, Outdated outdated, List<String> outdatedNodes,
         SortedMap<FailedPlace, Long> failed, SortedMap<FailedPlace, List<String>> rejectedNames,
-        SortedMap<String, String> startupValues, List<String> warnings) {
+        SortedMap<String, String> startupValues, SortedMap<String, Long> credentials, List<String> warnings) {
+
+    /** In the place of a token's id, for instances with the secret or a certificate of the peers. Part of the format. */
+    public static final String PEER = "peer";
 
     static final int LISTED_MAX = 20;
 
@@ -31,6 +36,7 @@ public record Instances(long count, long lowestRevision, Outdated outdated, List
         rejectedNames.replaceAll((place, names) -> first(names));
         rejectedNames = first(rejectedNames);
         startupValues = first(startupValues);
+        credentials = Collections.unmodifiableSortedMap(new TreeMap<>(credentials));
         warnings = first(warnings);
     }
 
@@ -38,7 +44,7 @@ public record Instances(long count, long lowestRevision, Outdated outdated, List
     Instances(long count, long lowestRevision, Outdated outdated, List<String> outdatedNodes,
             SortedMap<FailedPlace, Long> failed) {
         this(count, lowestRevision, outdated, outdatedNodes, failed, Collections.emptySortedMap(), Collections.emptySortedMap(),
-                List.of());
+                Collections.emptySortedMap(), List.of());
     }
 
     private static List<String> first(List<String> all) {
@@ -66,11 +72,32 @@ public record Instances(long count, long lowestRevision, Outdated outdated, List
     /** The same, with these {@link #rejectedNames} and {@link #startupValues}. */
     public Instances with(Map<FailedPlace, List<String>> names, Map<String, String> values) {
         return new Instances(count, lowestRevision, outdated, outdatedNodes, failed, new TreeMap<>(names),
-                new TreeMap<>(values), warnings);
+                new TreeMap<>(values), credentials, warnings);
     }
 
     public Instances withWarnings(List<String> texts) {
-        return new Instances(count, lowestRevision, outdated, outdatedNodes, failed, rejectedNames, startupValues, texts);
+        return new Instances(count, lowestRevision, outdated, outdatedNodes, failed, rejectedNames, startupValues, credentials,
+                texts);
+    }
+
+    public Instances withCredentials(Map<String, Long> counts) {
+        return new Instances(count, lowestRevision, outdated, outdatedNodes, failed, rejectedNames, startupValues,
+                new TreeMap<>(counts), warnings);
+    }
+
+    /** The same, if all of them use one of the {@link #credentials}. */
+    public Instances using(String credential) {
+        return withCredentials(Map.of(credential, count));
+    }
+
+    /** How many would lose the store without the shared token, as far as that is not ruled out. */
+    public long withSharedToken() {
+        return count - credentials.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    public Instances at(long revision) {
+        return new Instances(count, revision, outdated, outdatedNodes, failed, rejectedNames, startupValues, credentials,
+                warnings);
     }
 
     /** The same as a single instance. */
@@ -86,8 +113,10 @@ public record Instances(long count, long lowestRevision, Outdated outdated, List
         other.rejectedNames.forEach((place, more) -> names.merge(place, more, Instances::joined));
         SortedMap<String, String> values = new TreeMap<>(startupValues);
         values.putAll(other.startupValues);
+        SortedMap<String, Long> counts = new TreeMap<>(credentials);
+        other.credentials.forEach((credential, instances) -> counts.merge(credential, instances, Long::sum));
         return new Instances(count + other.count, Math.min(lowestRevision, other.lowestRevision), outdated.and(other.outdated),
-                joined(outdatedNodes, other.outdatedNodes), both, names, values, joined(warnings, other.warnings));
+                joined(outdatedNodes, other.outdatedNodes), both, names, values, counts, joined(warnings, other.warnings));
     }
 
     private static List<String> joined(List<String> one, List<String> other) {

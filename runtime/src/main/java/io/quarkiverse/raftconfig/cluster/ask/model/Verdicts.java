@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ public record Verdicts(List<Violation> violations, List<String> unchecked, List<
         @Nullable SortedMap<Build, Verdict> byBuild) {
 
     public static final Verdicts NOT_ASKED = new Verdicts(List.of(), List.of(), null);
+
+    private static final String ANOTHER = "another application";
 
     public Verdicts {
         violations = List.copyOf(violations);
@@ -56,6 +59,22 @@ public record Verdicts(List<Violation> violations, List<String> unchecked, List<
                         Stream.of(partlyChecked, second.partlyChecked, second.unchecked).flatMap(List::stream)
                                 .filter(application -> !unchecked.contains(application)).distinct().sorted().toList(),
                         byBuild);
+    }
+
+    /** For the holder of a token of {@code application}, which does not learn what other applications are called. */
+    public Verdicts seenBy(String application) {
+        UnaryOperator<String> shown = name -> name.equals(application) || name.equals(Build.UNKNOWN.application()) ? name
+                : ANOTHER;
+        SortedMap<Build, Verdict> builds = new TreeMap<>();
+        if (byBuild != null) {
+            byBuild.forEach((build, verdict) -> builds.put(build.application().equals(application) ? build
+                    : build.isUnknown() ? Build.UNKNOWN
+                            : new Build(ANOTHER, String.valueOf(builds.size()),
+                                    build.has(application) ? List.of(application) : List.of()),
+                    verdict));
+        }
+        return new Verdicts(unchecked.stream().map(shown).distinct().toList(),
+                partlyChecked.stream().map(shown).distinct().toList(), byBuild == null ? null : builds);
     }
 
     /** Whether all applications have made all their checks. */

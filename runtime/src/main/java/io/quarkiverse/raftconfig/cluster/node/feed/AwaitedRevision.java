@@ -22,9 +22,10 @@ final class AwaitedRevision {
     /** By link, the followers that were asked, and have not answered. */
     private final SortedMap<Long, Frame.Report> open = new TreeMap<>();
     private Reply.Awaited answered = Reply.Awaited.NOBODY;
+    private boolean hasAsked;
 
     /**
-     * Asks the followers that are connected now.
+     * Waits for the followers that are connected now.
      *
      * @param id of the question; unique on each link
      */
@@ -36,8 +37,13 @@ final class AwaitedRevision {
         this.deadlineMillis = now + timeoutMillis;
         this.result = result;
         this.reporting = serving.belowByLink();
-        if (timeoutMillis > 0) {
-            serving.ask(id, timeoutMillis, new Question.Await(revision))
+    }
+
+    /** Asks the followers once this node has the revision. Only then does it know which of them the revision concerns. */
+    void askIfPossible(long now) {
+        if (!hasAsked && now < deadlineMillis && serving.has(revision)) {
+            hasAsked = true;
+            serving.ask(id, deadlineMillis - now, new Question.Await(revision), reporting.keySet())
                     .forEach(link -> open.put(link, Objects.requireNonNull(reporting.remove(link))));
         }
     }

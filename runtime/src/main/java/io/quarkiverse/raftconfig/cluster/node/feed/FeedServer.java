@@ -16,6 +16,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
@@ -25,11 +26,13 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Packets;
+import io.quarkiverse.raftconfig.cluster.follow.Proof;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.follow.Serving;
 import io.quarkiverse.raftconfig.cluster.follow.Ticket;
 import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
@@ -46,6 +49,7 @@ final class FeedServer implements Followers {
 
     private final Loop loop;
     private final Serving serving;
+    private final @Nullable TokenAuthority tokens;
     private final BiConsumer<FeedLink, FollowInput.Ask> questions;
     private final Map<Long, FeedLink> links = new ConcurrentSkipListMap<>();
     private final Alarm tick;
@@ -68,10 +72,14 @@ final class FeedServer implements Followers {
     private record Asked(Question.Check question, long deadlineMillis, CompletableFuture<Reply> answer) {
     }
 
-    /** @param questions gets what the followers ask, and the link of the one that asks */
-    FeedServer(Loop loop, Serving serving, BiConsumer<FeedLink, FollowInput.Ask> questions) {
+    /**
+     * @param tokens that of {@code serving}
+     * @param questions gets what the followers ask, and the link of the one that asks
+     */
+    FeedServer(Loop loop, Serving serving, @Nullable TokenAuthority tokens, BiConsumer<FeedLink, FollowInput.Ask> questions) {
         this.loop = loop;
         this.serving = serving;
+        this.tokens = tokens;
         this.questions = questions;
         this.tick = new Alarm(loop, () -> {
             updateBuilds();
@@ -82,6 +90,7 @@ final class FeedServer implements Followers {
     void accept(FeedLink link) {
         long number = ++lastLink;
         Packets packets = new Packets();
+        Proof proof = proofOf(link);
         links.put(number, link);
         link.listen(new FeedLink.Listener() {
             @Override
@@ -89,7 +98,7 @@ final class FeedServer implements Followers {
                 try {
                     Frame frame = packets.received(packet);
                     if (frame != null) {
-                        FeedServer.this.received(number, link, frame);
+                        FeedServer.this.received(number, link, proof, frame);
                     }
                 } catch (MalformedException e) {
                     LOG.debugf("A follower at %s has sent what can't be read: %s", link.host(), e.getMessage());
@@ -111,13 +120,21 @@ final class FeedServer implements Followers {
         tick.setToEarlierOf(loop.nowMillis() + TICK_MILLIS);
     }
 
-    private void received(long number, FeedLink link, Frame frame) {
-        FollowInput.Ask question = serving.received(loop.nowMillis(), number, frame, link.mayServe());
-        if (question != null) {
-            questions.accept(link, question);
+    private static Proof proofOf(FeedLink link) {
+        String key = link.tokenKey();
+        if (key != null) {
+            return Proof.ofToken(key);
+        }
+        return !link.isEncrypted() ? Proof.NOTHING : link.mayServe() ? Proof.PEER : Proof.SHARED_TOKEN;
+    }
+
+    private void received(long number, FeedLink link, Proof proof, Frame sent) {
+        Frame frame = serving.received(loop.nowMillis(), number, sent, proof);
+        if (frame instanceof Frame.Ask ask) {
+            questions.accept(link, new FollowInput.Ask(new Ticket(number, ask.id()), ask.timeoutMillis(), ask.question()));
         } else if (frame instanceof Frame.Answer answer) {
             answered(new Ticket(number, answer.id()), answer.reply());
-            waits.forEach(it -> it.received(number, answer, link.mayServe()));
+            waits.forEach(it -> it.received(number, answer, proof.mayServe()));
             completeWaits();
         } else if (frame instanceof Frame.Tried answer) {
             Optional.ofNullable(tried.get(number)).ifPresent(it -> it.accept(answer));
@@ -129,7 +146,7 @@ final class FeedServer implements Followers {
     void answer(Ticket ticket, Reply reply) {
         FeedLink link = links.get(ticket.link());
         if (link != null) {
-            serving.answer(ticket, reply);
+            serving.answer(loop.nowMillis(), ticket, reply);
             serve(ticket.link(), link);
         }
     }
@@ -139,6 +156,7 @@ final class FeedServer implements Followers {
         for (long over : serving.over(loop.nowMillis())) {
             close(over);
         }
+        waits.forEach(it -> it.askIfPossible(loop.nowMillis()));
         links.forEach(this::serve);
         below = serving.census().total();
         outdated = serving.census().outdated();
@@ -210,6 +228,11 @@ final class FeedServer implements Followers {
     }
 
     @Override
+    public @Nullable TokenAuthority tokens() {
+        return tokens;
+    }
+
+    @Override
     public List<Long> links() {
         return List.copyOf(links.keySet());
     }
@@ -220,7 +243,7 @@ final class FeedServer implements Followers {
             FeedLink link = links.get(number);
             if (link != null) {
                 tried.put(number, answer);
-                serving.send(number, frame);
+                Optional.ofNullable(serving.send(number, frame)).ifPresent(answer);
                 serve(number, link);
             }
         });

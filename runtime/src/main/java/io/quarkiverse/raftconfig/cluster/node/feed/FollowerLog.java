@@ -36,7 +36,11 @@ final class FollowerLog {
         String rejection = sources.rejection();
         if (rejection != null && !isRejected && !hasSource) {
             isRejected = true;
-            RaftConfigLog.LOG.followerRejected(nodeId, rejection);
+            if (!sources.isWithdrawn()) {
+                RaftConfigLog.LOG.followerRejected(nodeId, rejection);
+            } else if (status != null) {
+                RaftConfigLog.LOG.tokenWithdrawn(nodeId, rejection);
+            }
         }
         if (status == null) {
             return;

@@ -31,6 +31,7 @@ import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.follow.Serving;
 import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.Cluster;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
@@ -55,6 +56,7 @@ import io.quarkiverse.raftconfig.properties.state.InSession;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
@@ -78,6 +80,7 @@ public final class FollowerNode implements Node {
 
     private final Identity unaffiliated;
     private final Ports ports;
+    private final @Nullable Scope scope;
     private final Loop loop;
     private final Serving serving;
     private final FeedServer server;
@@ -117,14 +120,25 @@ public final class FollowerNode implements Node {
         }
     }
 
-    /** @param followersMax how many followers this node serves directly; 0 for none */
+    /** For a node that neither has nor serves tokens for one application. */
     public FollowerNode(NodeId self, Ports ports, int followersMax, RandomGenerator random) {
+        this(self, ports, followersMax, null, null, random);
+    }
+
+    /**
+     * @param followersMax how many followers this node serves directly; 0 for none
+     * @param tokens null unless these may have tokens for one application
+     * @param scope of the token of this node; null unless it is for one application
+     */
+    public FollowerNode(NodeId self, Ports ports, int followersMax, @Nullable TokenAuthority tokens, @Nullable Scope scope,
+            RandomGenerator random) {
+        this.scope = scope;
         this.unaffiliated = new Identity(self, new StorageId(random.nextLong(), random.nextLong()), null);
         this.ports = ports;
         this.loop = ports.loop();
         this.startedAtMillis = loop.nowMillis();
-        this.serving = new Serving(followersMax);
-        this.server = new FeedServer(loop, serving, (link, question) -> step(question));
+        this.serving = new Serving(followersMax, tokens);
+        this.server = new FeedServer(loop, serving, tokens, this::forward);
         this.sources = new Sources(loop, ports.transport(), this::step, this::asked);
         this.log = new FollowerLog(self.value(), sources);
         this.questions = new Questions(loop, this::step);
@@ -164,6 +178,7 @@ public final class FollowerNode implements Node {
             serving.publish(kept);
             show(kept);
         }
+        sources.beginWith(settings.addresses());
         following = new Following(settings, serving, random);
         questions.begin();
         announce();
@@ -191,13 +206,29 @@ public final class FollowerNode implements Node {
             show(now);
         }
         log.update(loop.nowMillis(), now, current.hasSource());
+        if (sources.isWithdrawn()) {
+            firstState.completeExceptionally(new IllegalStateException(Sources.WITHDRAWN));
+            caughtUp.completeExceptionally(new IllegalStateException(Sources.WITHDRAWN));
+        }
         for (FollowEffects.Answered answer : effects.answers()) {
             if (!questions.answered(answer)) {
-                serving.answer(answer.ticket(), answer.reply());
+                serving.answer(loop.nowMillis(), answer.ticket(), answer.reply());
             }
         }
         wake.setTo(effects.wakeAtMillis());
         server.serveAll();
+    }
+
+    /** Without a source, this node would not learn of a withdrawal. So it keeps no write of a holder for later. */
+    private void forward(FeedLink link, FollowInput.Ask ask) {
+        boolean hasSource = following != null && following.hasSource();
+        if (link.tokenKey() != null && !hasSource && ask.question() instanceof Question.Write write) {
+            server.answer(ask.ticket(), new Reply.Failed(
+                    write.isCopy() ? Reply.QuestionFailure.OUTCOME_UNKNOWN : Reply.QuestionFailure.UNAVAILABLE,
+                    "the node that this one follows has lost the store"));
+        } else {
+            step(ask);
+        }
     }
 
     /** Members ask about new values, or let applications try them: this one, and those that follow this node. */
@@ -275,7 +306,8 @@ public final class FollowerNode implements Node {
         PublishedState state = now.state();
         feedStatus = now;
         waits.published(state.lastApplied(), state.revision());
-        if (isFirst || before.revision() != state.revision() || before.repairs() != state.repairs()) {
+        // The holder of a token also gets the numbers of revisions that have nothing for it.
+        if (isFirst || !state.isUnchangedSince(before.revision()) || before.repairs() != state.repairs()) {
             notifier.stateChanged(before, state);
             if (following != null) {
                 ports.keeper().changed(now);
@@ -305,6 +337,11 @@ public final class FollowerNode implements Node {
     /** Completes when this node first follows a source that has the current values. A kept state is not enough. */
     public CompletionStage<Void> connected() {
         return connected;
+    }
+
+    /** Completes when a source has accepted this node, or no address could be reached. Fails if the store lacks its token. */
+    public CompletionStage<Void> firstAnswer() {
+        return sources.firstAnswer;
     }
 
     /**
@@ -395,6 +432,11 @@ public final class FollowerNode implements Node {
                     }
                     return state();
                 });
+    }
+
+    @Override
+    public @Nullable Scope scope() {
+        return scope;
     }
 
     @Override

@@ -5,6 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
@@ -14,6 +16,7 @@ import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.follow.Serving;
 import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
@@ -53,16 +56,18 @@ public final class MemberFeed {
      * @param node the member
      * @param loop which nothing else uses
      * @param followersMax how many followers are served directly
+     * @param tokens null without {@code peer.secret}
      */
-    public MemberFeed(RaftNode node, Loop loop, FeedTransport transport, FollowersWrites writes, int followersMax) {
+    public MemberFeed(RaftNode node, Loop loop, FeedTransport transport, FollowersWrites writes, int followersMax,
+            @Nullable TokenAuthority tokens) {
         this.node = node;
         this.loop = loop;
         this.transport = transport;
         this.writes = writes;
         this.followersMax = followersMax;
         this.limit = followersMax;
-        this.serving = new Serving(followersMax);
-        this.server = new FeedServer(loop, serving, this::asked);
+        this.serving = new Serving(followersMax, tokens);
+        this.server = new FeedServer(loop, serving, tokens, this::asked);
         this.tick = new Alarm(loop, this::publish);
     }
 

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cluster.node.feed;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,15 +28,24 @@ import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 final class Sources {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".node.feed.Sources");
 
+    static final String WITHDRAWN = "the store does not know the token in quarkus.raft-config.follow-token. It was withdrawn, or was "
+            + "created after the backup that the store has now. Create a new one with POST /applications/{application}/tokens";
+
+    /** See {@link FollowerNode#firstAnswer}. */
+    final CompletableFuture<Void> firstAnswer = new CompletableFuture<>();
     private final Loop loop;
     private final FeedTransport transport;
     private final Consumer<FollowInput> inputs;
     private final BiConsumer<FeedLink, Frame> questions;
     private final Set<Long> dialling = new HashSet<>();
+    /** The addresses of the settings at which no attempt has failed yet. */
+    private final Set<String> untried = new HashSet<>();
     private final Map<Long, FeedLink> links = new HashMap<>();
     private volatile @Nullable String problem;
     /** Why the address or the credentials are wrong; null if nothing has shown that since the last connection. */
     private volatile @Nullable String rejection;
+    /** Whether the store has rejected the token, and has not accepted it since. A connection alone shows nothing. */
+    private volatile boolean isWithdrawn;
 
     /** @param questions gets what sources ask or let this node try, and the link of the one that does */
     Sources(Loop loop, FeedTransport transport, Consumer<FollowInput> inputs, BiConsumer<FeedLink, Frame> questions) {
@@ -47,19 +57,27 @@ final class Sources {
 
     /** Why no source was reached, for people, in parentheses; empty if that is not known. From any thread. */
     String problem() {
-        String why = isRejected() ? rejection : problem;
+        String why = isRejected() ? rejection() : problem;
         return why == null ? "" : " (" + why + ")";
     }
 
     /** Why the last node that has answered can't be followed; null unless that is because of the settings. */
     @Nullable
     String rejection() {
-        return rejection;
+        return isWithdrawn ? WITHDRAWN : rejection;
+    }
+
+    boolean isWithdrawn() {
+        return isWithdrawn;
     }
 
     /** From any thread. */
     boolean isRejected() {
-        return rejection != null;
+        return rejection() != null;
+    }
+
+    void beginWith(List<String> addresses) {
+        untried.addAll(addresses);
     }
 
     void carryOut(FollowEffects effects) {
@@ -90,15 +108,19 @@ final class Sources {
             dialled = CompletableFuture.failedFuture(e);
         }
         // In a later turn, because the present step is not over.
-        dialled.whenComplete((link, failure) -> loop.execute(() -> dialled(dial.link(), link, failure)));
+        dialled.whenComplete((link, failure) -> loop.execute(() -> dialled(dial, link, failure)));
     }
 
-    private void dialled(long number, @Nullable FeedLink link, @Nullable Throwable failure) {
+    private void dialled(FollowEffects.Dial dial, @Nullable FeedLink link, @Nullable Throwable failure) {
+        long number = dial.link();
         boolean isWanted = dialling.remove(number);
         if (link == null) {
             problem = failure instanceof FeedTransport.UnreachableException ? failure.getMessage() : null;
             if (failure instanceof FeedTransport.UnreachableException unreachable && unreachable.isRejection()) {
                 rejection = unreachable.getMessage();
+            }
+            if (untried.remove(dial.address()) && untried.isEmpty()) {
+                firstAnswer.complete(null);
             }
             LOG.debugf(failure, "Did not reach source %d", number);
             boolean isDown = failure instanceof FeedTransport.UnreachableException unreachable && unreachable.isDown();
@@ -114,6 +136,16 @@ final class Sources {
         }
     }
 
+    private void noteAdmission(Frame frame) {
+        if (frame instanceof Frame.Rejected) {
+            isWithdrawn = true;
+            firstAnswer.completeExceptionally(new IllegalStateException(WITHDRAWN));
+        } else if (frame instanceof Frame.Alive) {
+            isWithdrawn = false;
+            firstAnswer.complete(null);
+        }
+    }
+
     private FeedLink.Listener listener(long number, FeedLink link) {
         Packets packets = new Packets();
         return new FeedLink.Listener() {
@@ -124,6 +156,7 @@ final class Sources {
                     if (frame instanceof Frame.Ask || frame instanceof Frame.Try) {
                         questions.accept(link, frame);
                     } else if (frame != null) {
+                        noteAdmission(frame);
                         inputs.accept(new FollowInput.Received(number, frame));
                     }
                 } catch (MalformedException e) {

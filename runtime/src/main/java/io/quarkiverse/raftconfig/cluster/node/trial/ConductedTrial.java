@@ -76,9 +76,9 @@ public final class ConductedTrial {
 
     /** Also the applications that can't read the names: their problems must not stop the trial of another application. */
     private static List<String> leftOut(Values values, Collection<Build> builds) {
-        Set<String> readers = readers(values, builds).filter(build -> !build.equals(Build.UNKNOWN)).map(Build::application)
+        Set<String> readers = readers(values, builds).filter(build -> !build.isUnknown()).map(Build::application)
                 .collect(Collectors.toSet());
-        Stream<String> others = builds.stream().filter(build -> !build.equals(Build.UNKNOWN)).map(Build::application)
+        Stream<String> others = builds.stream().filter(build -> !build.isUnknown()).map(Build::application)
                 .filter(application -> !readers.contains(application));
         // Without any reader, the instances have to answer that nobody declares the names.
         return readers.isEmpty() ? values.leftOut() : Stream.concat(values.leftOut().stream(), others).distinct().toList();

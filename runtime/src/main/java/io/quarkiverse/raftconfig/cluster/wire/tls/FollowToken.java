@@ -6,24 +6,21 @@ import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
-import java.util.zip.CRC32C;
 
 import io.quarkiverse.raftconfig.raft.codec.Hkdf;
 
 /**
- * Allows an application to follow the nodes of a cluster, and nothing else. It is made from the secret of the peers, which
- * can't be computed from it. It has the public key of their authority, by which a follower recognizes them, and another
- * secret. The authority of that one certifies followers, and only a followers' port accepts it.
+ * The shared token: it allows any application to follow the nodes of a cluster, and to read all properties. It is made from
+ * the secret of the peers, which can't be computed from it. It has the public key of their authority, by which a follower
+ * recognizes them, and another secret. The authority of that one certifies followers, and only a followers' port accepts it.
  */
 public final class FollowToken {
     private static final String LABEL = "raft-config follow 1";
 
-    /** For people who find a token somewhere, and for programs that look for secrets. */
-    private static final String PREFIX = "raftfollow_";
+    static final String PREFIX = "raftfollow_";
     private static final int SECRET_BYTES = 32;
     /** SubjectPublicKeyInfo of a key on the curve P-256. */
     private static final int KEY_BYTES = 91;
-    private static final int CHECKSUM_BYTES = 4;
 
     private final byte[] secret;
     private final PublicKey peers;
@@ -47,19 +44,9 @@ public final class FollowToken {
      * @throws IllegalArgumentException if it is no token; the message continues "the token", and does not contain it
      */
     public static FollowToken parse(String text) {
-        String stripped = text.strip();
-        if (!stripped.startsWith(PREFIX)) {
-            throw new IllegalArgumentException("does not begin with " + PREFIX);
-        }
-        ByteBuffer content;
-        try {
-            content = ByteBuffer.wrap(Base64.getUrlDecoder().decode(stripped.substring(PREFIX.length())));
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("was changed or cut off when it was copied");
-        }
-        int length = SECRET_BYTES + KEY_BYTES;
-        if (content.capacity() != length + CHECKSUM_BYTES || content.getInt(length) != checksum(content.array(), length)) {
-            throw new IllegalArgumentException("was changed or cut off when it was copied");
+        ByteBuffer content = ByteBuffer.wrap(TokenText.content(PREFIX, text));
+        if (content.capacity() != SECRET_BYTES + KEY_BYTES) {
+            throw TokenText.damaged();
         }
         byte[] secret = new byte[SECRET_BYTES];
         byte[] key = new byte[KEY_BYTES];
@@ -73,16 +60,7 @@ public final class FollowToken {
 
     /** For the setting {@code follow-token}. It is a secret. */
     public String text() {
-        int length = SECRET_BYTES + KEY_BYTES;
-        ByteBuffer content = ByteBuffer.allocate(length + CHECKSUM_BYTES).put(secret).put(peers.getEncoded());
-        content.putInt(checksum(content.array(), length));
-        return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(content.array());
-    }
-
-    private static int checksum(byte[] content, int length) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(content, 0, length);
-        return (int) checksum.getValue();
+        return TokenText.of(PREFIX, ByteBuffer.allocate(SECRET_BYTES + KEY_BYTES).put(secret).put(peers.getEncoded()).array());
     }
 
     /** The key of the authority that certifies the nodes which serve. */

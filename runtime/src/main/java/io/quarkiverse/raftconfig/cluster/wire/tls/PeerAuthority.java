@@ -57,7 +57,7 @@ public final class PeerAuthority {
     private final PublicKey publicKey;
     private final byte[] name;
 
-    private PeerAuthority(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {
+    PeerAuthority(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {
         this.key = key;
         this.publicKey = publicKey;
         this.name = nameOf(publicKey);
@@ -122,6 +122,11 @@ public final class PeerAuthority {
         return certify(name(node.value()), subjectKey, SUBJECT_ALTERNATIVE_NAME, names);
     }
 
+    /** A certificate that names no node, and can't certify others. */
+    X509Certificate certifyHolder(String subject, PublicKey subjectKey) throws GeneralSecurityException {
+        return certify(name(subject), subjectKey, BASIC_CONSTRAINTS, Der.of(Der.SEQUENCE));
+    }
+
     /** A certificate by which a node that trusts this authority also trusts the one with the key {@code other}. */
     X509Certificate vouchFor(PublicKey other) throws GeneralSecurityException {
         return certify(nameOf(other), other, BASIC_CONSTRAINTS, Der.of(Der.SEQUENCE, Der.yes()));
@@ -138,10 +143,13 @@ public final class PeerAuthority {
         byte[] content = Der.of(Der.SEQUENCE, Der.of(VERSION_FIELD, Der.of(Der.INTEGER, new byte[] { 2 })),
                 Der.of(Der.INTEGER, serial), ECDSA_WITH_SHA_256, name, VALIDITY, subject, subjectKey.getEncoded(),
                 Der.of(EXTENSIONS_FIELD, extensions));
-        byte[] certificate = Der.of(Der.SEQUENCE, content, ECDSA_WITH_SHA_256,
-                Der.of(Der.BIT_STRING, new byte[1], sign(key, content)));
+        return certificate(
+                Der.of(Der.SEQUENCE, content, ECDSA_WITH_SHA_256, Der.of(Der.BIT_STRING, new byte[1], sign(key, content))));
+    }
+
+    static X509Certificate certificate(byte[] encoded) throws GeneralSecurityException {
         return (X509Certificate) CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(certificate));
+                .generateCertificate(new ByteArrayInputStream(encoded));
     }
 
     private static byte[] sign(PrivateKey key, byte[] message) throws GeneralSecurityException {

@@ -12,14 +12,17 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  *
  * @param secret the secret of the cluster, without white space at its ends; null for none
  * @param previousSecret also accepted; null for none
- * @param token for a follower without a secret or certificate; null for none
+ * @param token the shared one, for a follower without a secret or certificate; null for none
+ * @param applicationToken in its place; null for none
  * @param files the certificate files; null for none. With a secret too, the cluster moves from one to the other, see
  *        {@link TwoCredentials}
  * @param namesNodes whether a certificate from a file identifies one node, by its DNS name, and not all of the cluster
  * @param plainText whether nodes may communicate without TLS
+ * @param acceptsSharedToken whether followers of this node may use the shared token, or plain text
  */
 public record PeerTls(@Nullable String secret, @Nullable String previousSecret, @Nullable FollowToken token,
-        @Nullable TlsFiles files, boolean namesNodes, boolean plainText) {
+        @Nullable ApplicationToken applicationToken, @Nullable TlsFiles files, boolean namesNodes, boolean plainText,
+        boolean acceptsSharedToken) {
 
     public boolean hasCredentials() {
         return secret != null || files != null;
@@ -53,7 +56,7 @@ public record PeerTls(@Nullable String secret, @Nullable String previousSecret, 
 
     /** Whether this node can prove that it may follow others, or need not. */
     public boolean allowsFollowing() {
-        return allowsPeers() || token != null;
+        return allowsPeers() || token != null || applicationToken != null;
     }
 
     /**
@@ -66,22 +69,28 @@ public record PeerTls(@Nullable String secret, @Nullable String previousSecret, 
      */
     public PeerSecurity withFollowers(NodeId self, @Nullable PeerCredentials ofPeers)
             throws IOException, GeneralSecurityException {
-        if (token != null) {
+        if (applicationToken != null) {
+            // Never in plain text, in which it would get all properties.
+            return new PeerSecurity(SecretCredentials.of(applicationToken), false);
+        } else if (token != null) {
             return new PeerSecurity(SecretCredentials.of(token, self), plainText);
         }
         String shared = secret != null ? secret : previousSecret;
         FileCredentials upToDate = FileCredentials.in(ofPeers);
         PeerCredentials credentials = both(
-                shared == null ? null : SecretCredentials.withFollowers(shared, secret == null ? null : previousSecret, self),
+                shared == null ? null
+                        : SecretCredentials.withFollowers(shared, secret == null ? null : previousSecret, self,
+                                acceptsSharedToken),
                 // Followers have no lasting names that a certificate could have.
                 files == null ? null : upToDate != null ? upToDate : new FileCredentials(files, false, self));
-        return credentials == null ? PeerSecurity.NONE : new PeerSecurity(credentials, plainText);
+        return credentials == null ? PeerSecurity.NONE : new PeerSecurity(credentials, plainText && acceptsSharedToken);
     }
 
     @Override
     public String toString() {
         return "PeerTls[secret=" + (secret == null ? "none" : "set") + ", previousSecret="
-                + (previousSecret == null ? "none" : "set") + ", token=" + (token == null ? "none" : "set") + ", files=" + files
+                + (previousSecret == null ? "none" : "set") + ", token="
+                + (token == null && applicationToken == null ? "none" : "set") + ", files=" + files
                 + ", plainText=" + plainText + "]";
     }
 }

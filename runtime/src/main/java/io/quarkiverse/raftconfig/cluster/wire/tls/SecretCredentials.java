@@ -33,8 +33,8 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * new          new                         new
  * </pre>
  *
- * The holders of a {@link FollowToken} have an authority of their own, which only a followers' port accepts. So they can
- * follow, and nobody follows them:
+ * The holders of the {@link FollowToken} have an authority of their own, and those of an {@link ApplicationToken} another.
+ * Only a followers' port accepts these. So they can follow, and nobody follows them:
  *
  * <pre>
  * has          presents a certificate of   accepts servers of   accepts clients of
@@ -54,7 +54,7 @@ public record SecretCredentials(X509ExtendedKeyManager keyManager, X509ExtendedT
      * @throws IllegalArgumentException if a secret is empty
      */
     public static SecretCredentials of(String secret, @Nullable String previousSecret, NodeId self) {
-        return of(secret, previousSecret, self, false);
+        return of(secret, previousSecret, self, false, false);
     }
 
     /**
@@ -63,10 +63,17 @@ public record SecretCredentials(X509ExtendedKeyManager keyManager, X509ExtendedT
      * @param previousSecret which other nodes may still have, and from which tokens may still be made; null for none
      */
     public static SecretCredentials withFollowers(String secret, @Nullable String previousSecret, NodeId self) {
-        return of(secret, previousSecret, self, true);
+        return withFollowers(secret, previousSecret, self, true);
     }
 
-    private static SecretCredentials of(String secret, @Nullable String previousSecret, NodeId self, boolean withFollowers) {
+    /** @param acceptsSharedToken as {@code followers.shared-token} */
+    static SecretCredentials withFollowers(String secret, @Nullable String previousSecret, NodeId self,
+            boolean acceptsSharedToken) {
+        return of(secret, previousSecret, self, true, acceptsSharedToken);
+    }
+
+    private static SecretCredentials of(String secret, @Nullable String previousSecret, NodeId self, boolean withFollowers,
+            boolean acceptsSharedToken) {
         if (secret.isEmpty() || (previousSecret != null && previousSecret.isEmpty())) {
             throw new IllegalArgumentException("a secret of the peers is empty");
         }
@@ -87,9 +94,11 @@ public record SecretCredentials(X509ExtendedKeyManager keyManager, X509ExtendedT
             if (!withFollowers) {
                 return new SecretCredentials(certificate, peers, peers);
             }
-            anchors.add(FollowToken.followersOf(secret).anchor());
-            if (previousSecret != null) {
-                anchors.add(FollowToken.followersOf(previousSecret).anchor());
+            for (String accepted : previousSecret == null ? List.of(secret) : List.of(secret, previousSecret)) {
+                anchors.add(ApplicationToken.authorityOf(accepted).anchor());
+                if (acceptsSharedToken) {
+                    anchors.add(FollowToken.followersOf(accepted).anchor());
+                }
             }
             return new SecretCredentials(certificate, peers, trust(anchors));
         } catch (GeneralSecurityException e) {
@@ -98,8 +107,8 @@ public record SecretCredentials(X509ExtendedKeyManager keyManager, X509ExtendedT
     }
 
     /**
-     * For a node that has only a token. It can follow. It has no lasting identity: the name in its certificate is for logs
-     * only, and a holder of a token can choose any.
+     * For a node that has only the shared token. It can follow. It has no lasting identity: the name in its certificate is for
+     * logs only, and a holder of that token can choose any.
      */
     public static SecretCredentials of(FollowToken token, NodeId self) {
         try {
@@ -108,6 +117,16 @@ public record SecretCredentials(X509ExtendedKeyManager keyManager, X509ExtendedT
             X509ExtendedTrustManager peers = trust(Set.of(new TrustAnchor(authority.vouchFor(token.peers()), null)));
             return new SecretCredentials(new OneCertificate(own.getPrivate(), authority.certify(self, own.getPublic())), peers,
                     peers);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java can't make the certificates for TLS with a follow token", e);
+        }
+    }
+
+    /** For a node that has a token for its application. */
+    public static SecretCredentials of(ApplicationToken token) {
+        try {
+            X509ExtendedTrustManager peers = trust(Set.of(token.anchorOfPeers()));
+            return new SecretCredentials(token.keyManager(), peers, peers);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java can't make the certificates for TLS with a follow token", e);
         }

@@ -1,0 +1,78 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.name.Name;
+
+/**
+ * What the holder of a {@link Token} gets and may write.
+ *
+ * @param application whose own properties it gets, and the only ones that it may write
+ * @param profiles whose properties it gets too, besides those without a profile. Sorted
+ * @param issuer the id of the peer secret from which the token is made. The key for its secrets depends on that
+ */
+public record Scope(String application, List<String> profiles, String issuer) {
+
+    /** Follows the application in the idempotency key of a holder. No client can send a key with it. Part of the format. */
+    private static final char APPLICATION_END = '\t';
+
+    public Scope {
+        profiles = profiles.stream().sorted().distinct().toList();
+    }
+
+    /** @throws IllegalArgumentException if {@link #text} has not returned it */
+    public static Scope parse(String text) {
+        String[] parts = text.split(" ", -1);
+        if (parts.length != 3) {
+            throw new IllegalArgumentException("not a scope");
+        }
+        return new Scope(parts[0], List.of(parts[1].split(",", -1)), parts[2]);
+    }
+
+    /** Part of the format. */
+    public String text() {
+        return application + " " + String.join(",", profiles) + " " + issuer;
+    }
+
+    /** Whether the holder gets the property with this stored name. It gets plans, but no proposals or tokens. */
+    public boolean covers(String stored) {
+        String profile = profileOf(stored);
+        return profile == null || (has(profile) && !Proposal.isStored(stored));
+    }
+
+    /** Whether {@code stored} is the name of an own property of the application, or of its plan. */
+    public boolean owns(String stored) {
+        return application.equals(profileOf(stored)) && !Proposal.isStored(stored);
+    }
+
+    /** Whether the holder gets the properties of {@code profile}. */
+    public boolean has(String profile) {
+        return application.equals(profile) || profiles.contains(profile);
+    }
+
+    private static @Nullable String profileOf(String stored) {
+        return Name.of(Plans.nameOf(stored)).profile();
+    }
+
+    /** With which the names of its own properties begin. */
+    public String prefix() {
+        return Name.withProfile(application, "");
+    }
+
+    /** The idempotency key under which the store remembers a write of the holder. Other applications can't use that key. */
+    public String keyOf(String idempotencyKey) {
+        return StampedCommand.keyOf(StampedCommand.ownerOf(idempotencyKey),
+                keyPrefix() + StampedCommand.keyAsSent(idempotencyKey));
+    }
+
+    /** Whether {@link #keyOf} has returned it. */
+    public boolean ownsKey(String idempotencyKey) {
+        return StampedCommand.keyAsSent(idempotencyKey).startsWith(keyPrefix());
+    }
+
+    String keyPrefix() {
+        return application + APPLICATION_END;
+    }
+}

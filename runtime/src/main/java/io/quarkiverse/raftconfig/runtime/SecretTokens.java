@@ -1,0 +1,72 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
+import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Projection;
+import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.raft.NodeId;
+
+/** The tokens that are made from {@code peer.secret}. */
+final class SecretTokens implements TokenAuthority {
+
+    private final String nodeId;
+    private final List<String> secrets;
+    private final Encryption encryption;
+    private final Set<String> loggedApplications = ConcurrentHashMap.newKeySet();
+
+    /** @param secrets {@code peer.secret}, and then the previous one, if it is set */
+    SecretTokens(String nodeId, List<String> secrets, Encryption encryption) {
+        this.nodeId = nodeId;
+        this.secrets = secrets;
+        this.encryption = encryption;
+    }
+
+    /** Null without {@code peer.secret}. */
+    static @Nullable SecretTokens of(NodeId self, PeerTls tls, Encryption encryption) {
+        return tls.secret() == null ? null
+                : new SecretTokens(self.value(),
+                        Stream.concat(Stream.of(tls.secret()), Stream.ofNullable(tls.previousSecret())).toList(), encryption);
+    }
+
+    @Override
+    public Issued issue(String application, List<String> profiles) {
+        ApplicationToken token = ApplicationToken.issue(secrets.get(0), application, profiles);
+        return new Issued(token.text(), token.key(), token.scope());
+    }
+
+    @Override
+    public String issuer() {
+        return ApplicationToken.issuerOf(secrets.get(0));
+    }
+
+    @Override
+    public Projection.@Nullable Secrets secretsOf(Scope scope) {
+        return secrets.stream().filter(secret -> ApplicationToken.issuerOf(secret).equals(scope.issuer())).findFirst()
+                .map(secret -> encryption.forHolders(ApplicationToken.secretsKeyOf(secret, scope))).orElse(null);
+    }
+
+    @Override
+    public List<Integer> keyIds() {
+        return encryption.keyIds();
+    }
+
+    @Override
+    public void lacksKeyFor(Scope scope, String name) {
+        if (loggedApplications.add(scope.application())) {
+            RaftConfigLog.LOG.holdersNotServed(nodeId, scope.application(),
+                    PropertyName.printable(InternalNames.propertyOf(name)));
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
+import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
+import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+
+/** Creates and withdraws the tokens of applications. No property changes, so this is not a {@link Write}, and has no rules. */
+public record Tokens(NodeCalls calls) {
+
+    /** @param text for the setting {@code follow-token}. The store does not keep it */
+    public record Created(String text, Token token) {
+
+        /** Without the text. */
+        @Override
+        public String toString() {
+            return token.toString();
+        }
+    }
+
+    /** Fails with a {@link RejectedWrite} if this node or the cluster can't have such tokens. */
+    public CompletableFuture<Created> create(String application, List<String> profiles, String by, @Nullable String comment,
+            Duration timeout) {
+        TokenAuthority authority = calls.node().followers().tokens();
+        if (authority == null) {
+            throw RejectedWrite
+                    .conflict("A token needs quarkus.raft-config.peer.secret and quarkus.raft-config.followers.port. "
+                            + "Set both on all members");
+        }
+        Deadline deadline = calls.deadline(timeout);
+        return calls.raisingFeatureLevel(FeatureLevel.APPLICATION_TOKENS, deadline).thenComposeAsync(obstacle -> {
+            if (!obstacle.isEmpty()) {
+                throw RejectedWrite.conflict("No token was created, because " + obstacle + ". Update all members first");
+            }
+            TokenAuthority.Issued issued = authority.issue(application, profiles);
+            return propose(Token.granting(issued.key(), issued.scope()), by, comment, deadline).thenApply(outcome -> {
+                Property stored = ((Outcome.Applied) outcome).results().get(0).property();
+                return new Created(issued.text(), Token.of(Objects.requireNonNull(stored)));
+            });
+        }, calls.thread().others());
+    }
+
+    /**
+     * Fails with a {@link RejectedWrite} if the application has no token with this id.
+     *
+     * @return the revision that has withdrawn it
+     */
+    public CompletableFuture<Long> withdraw(String application, String id, String by, Duration timeout) {
+        Deadline deadline = calls.deadline(timeout);
+        Supplier<RejectedWrite> notFound = () -> new RejectedWrite(RejectedWrite.Reason.NOT_FOUND, "The application "
+                + application + " has no token " + id + ". GET /applications/" + application
+                + "/tokens lists its tokens");
+        return calls.reading(ReadOptions.LINEARIZABLE, deadline).thenComposeAsync(state -> {
+            Token token = Token.in(state).stream()
+                    .filter(it -> it.id().equals(id) && it.scope().application().equals(application))
+                    .findFirst().orElseThrow(notFound);
+            return propose(token.withdrawal(), by, null, deadline);
+        }, calls.thread().others()).thenApply(outcome -> {
+            if (outcome instanceof Outcome.Applied applied) {
+                return applied.revision();
+            }
+            throw notFound.get();
+        });
+    }
+
+    private CompletableFuture<Outcome> propose(Transaction.Change change, String by, @Nullable String comment,
+            Deadline deadline) {
+        return calls.proposingOnce(new Transaction(by, comment, null, List.of(change)), deadline, verdicts -> {
+        });
+    }
+}
