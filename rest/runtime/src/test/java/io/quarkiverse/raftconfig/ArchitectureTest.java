@@ -98,7 +98,8 @@ class ArchitectureTest {
         arrows.put(".generation", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression..",
                 "io.quarkus.arc", "io.quarkus.arc.runtime"));
         arrows.put(".cluster.wire.tls",
-                List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), "io.vertx.core..", "io.netty..",
+                List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("properties.state"), "io.vertx.core..",
+                        "io.netty..",
                         "javax.net.ssl..", "javax.security.auth..", "javax.crypto..", "io.quarkus.tls.runtime.config",
                         "org.jboss.logging.."));
         arrows.put(".cluster.wire",

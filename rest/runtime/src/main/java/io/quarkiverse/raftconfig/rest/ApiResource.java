@@ -27,6 +27,7 @@ import io.quarkiverse.raftconfig.rest.access.CallerReads;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.applications.ApplicationList;
 import io.quarkiverse.raftconfig.rest.applications.ApplicationReads;
+import io.quarkiverse.raftconfig.rest.applications.ApplicationTokens;
 import io.quarkiverse.raftconfig.rest.applications.EffectiveReads;
 import io.quarkiverse.raftconfig.rest.applications.OtherValues;
 import io.quarkiverse.raftconfig.rest.applications.SchemaReads;
@@ -84,6 +85,7 @@ public class ApiResource {
     private final SchemaReads schema;
     private final ApplicationList applicationList;
     private final ApplicationReads applications;
+    private final ApplicationTokens tokens;
     private final EffectiveReads effective;
     private final Backups backups;
     private final Members members;
@@ -110,6 +112,7 @@ public class ApiResource {
         this.schema = new SchemaReads(usages, values);
         this.applicationList = new ApplicationList(node);
         this.applications = new ApplicationReads(node, usages.names());
+        this.tokens = new ApplicationTokens(node, client);
         this.effective = new EffectiveReads(node, client, usages, parts,
                 new OtherValues(usages.schema(), shadows, client, settings));
         this.backups = new Backups(responses, client, writeResponses);
@@ -381,6 +384,29 @@ public class ApiResource {
     @Access(right = Right.READ)
     public Uni<Response> effectiveOf(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
         return responder.json(callOf(uri, headers, context), call -> applications.effective(call, application));
+    }
+
+    @POST
+    @Path("applications/{application}/tokens")
+    @Access(right = Right.ADMIN)
+    public Uni<Response> createToken(String application, UriInfo uri, HttpHeaders headers, RoutingContext context,
+            byte @Nullable [] sent) {
+        return responder.respond(callOf(uri, headers, context, sent), call -> tokens.create(call, application));
+    }
+
+    @GET
+    @Path("applications/{application}/tokens")
+    @Access(right = Right.ADMIN)
+    public Uni<Response> tokens(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
+        return responder.json(callOf(uri, headers, context), call -> tokens.list(call, application));
+    }
+
+    @DELETE
+    @Path("applications/{application}/tokens/{id}")
+    @Access(right = Right.ADMIN)
+    public Uni<Response> withdrawToken(String application, String id, UriInfo uri, HttpHeaders headers,
+            RoutingContext context) {
+        return responder.json(callOf(uri, headers, context), call -> tokens.withdraw(call, application, id));
     }
 
     @GET

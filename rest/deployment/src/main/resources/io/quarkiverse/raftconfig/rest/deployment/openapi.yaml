@@ -18,7 +18,7 @@ info:
 
     With `quarkus.raft-config.rest.security=required`, the default in production, callers authenticate as in the rest of the
     application. They need the right `read` for each property that a response shows or a request compares, `write` for each property
-    that a request can change, and `admin` to change members and log levels, for other cluster operations and for backups. To read the
+    that a request can change, and `admin` to change members and log levels, for other cluster operations, tokens and backups. To read the
     status, the members or the schema, any one of these rights is enough.
 
 
@@ -36,6 +36,8 @@ tags:
     description: Export properties to a file, and import them.
   - name: "Raft Config: applications without the extension"
     description: Read properties with a client of Spring Cloud Config, in Spring Boot or other frameworks.
+  - name: "Raft Config: tokens"
+    description: Let an application follow with its own and the shared properties only.
   - name: "Raft Config: nodes"
     description: Show the status of a node and the members, and operate the cluster.
   - name: "Raft Config: backups"
@@ -1433,6 +1435,132 @@ paths:
         - lang: Shell
           source: curl "$API/applications/shop/effective"
 
+  /applications/{application}/tokens:
+    post:
+      tags: ["Raft Config: tokens"]
+      operationId: raftConfigCreateToken
+      summary: Create a token for one application
+      description: >-
+        With this `follow-token`, the application gets its own and the shared properties, and nothing of other applications. Only this
+        response has the token; the store can't show it again. With `Accept: text/plain`, the body is the token alone. The member
+        needs `peer.secret` and `followers.port`. The first token raises the feature level to 7.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigTokenApplication'
+        - $ref: '#/components/parameters/RaftConfigTimeout'
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                profiles:
+                  type: array
+                  description: All profiles with which the application runs, together up to 100 characters. The default is `["prod"]`.
+                  minItems: 1
+                  items: {type: string}
+                comment: {type: string, description: What the token is for. The history shows it too.}
+      responses:
+        '201':
+          description: The token was created.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RaftConfigToken'}}
+            text/plain: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
+        '415': {$ref: '#/components/responses/RaftConfigUnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+        '504': {$ref: '#/components/responses/RaftConfigOutcomeUnknown'}
+        '507': {$ref: '#/components/responses/RaftConfigStoreFull'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl -X POST "$API/applications/orders/tokens"
+    get:
+      tags: ["Raft Config: tokens"]
+      operationId: raftConfigTokens
+      summary: List the tokens of an application
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigTokenApplication'
+        - $ref: '#/components/parameters/RaftConfigConsistency'
+        - $ref: '#/components/parameters/RaftConfigMinRevision'
+        - $ref: '#/components/parameters/RaftConfigTimeout'
+      responses:
+        '200':
+          description: The tokens that were not withdrawn.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RaftConfigTokens'}}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl "$API/applications/orders/tokens"
+
+  /applications/{application}/tokens/{id}:
+    delete:
+      tags: ["Raft Config: tokens"]
+      operationId: raftConfigWithdrawToken
+      summary: Withdraw a token
+      description: >-
+        Each node closes the links of this token when it gets the revision. Running instances keep their values and log an error. New
+        ones don't start. A rollback does not bring the token back.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigTokenApplication'
+        - name: id
+          in: path
+          required: true
+          description: The `id` of the token.
+          schema: {type: string}
+        - $ref: '#/components/parameters/RaftConfigTimeout'
+      responses:
+        '200':
+          description: The token was withdrawn.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, revision]
+                properties:
+                  id: {type: string}
+                  revision: {type: integer, format: int64, description: The revision that has withdrawn it.}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+        '504': {$ref: '#/components/responses/RaftConfigOutcomeUnknown'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl -X DELETE "$API/applications/orders/tokens/3fa9c1d2e07b55aa"
+
   /members:
     get:
       tags: ["Raft Config: nodes"]
@@ -1679,7 +1807,7 @@ paths:
               type: object
               required: [level]
               additionalProperties: false
-              properties: {level: {type: integer, minimum: 1, description: The new level. Version 0.2.0 supports up to 6.}}
+              properties: {level: {type: integer, minimum: 1, description: The new level. Version 0.2.0 supports up to 7.}}
       responses:
         '200':
           description: The cluster has this level.
@@ -1707,7 +1835,7 @@ paths:
       x-codeSamples:
         - lang: Shell
           source: |
-            curl -X PUT -H 'Content-Type: application/json' -d '{"level": 6}' "$API/feature-level"
+            curl -X PUT -H 'Content-Type: application/json' -d '{"level": 7}' "$API/feature-level"
 
   /secrets/encrypt:
     post:
@@ -1790,6 +1918,7 @@ paths:
         '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -1987,6 +2116,12 @@ components:
       in: path
       required: true
       description: The `name` in `GET /applications`.
+      schema: {type: string}
+    RaftConfigTokenApplication:
+      name: application
+      in: path
+      required: true
+      description: Its name, which is the profile of its own properties. It need not run.
       schema: {type: string}
     RaftConfigBuild:
       name: build
@@ -2342,7 +2477,7 @@ components:
             name: {type: string, description: 'The property name in that source, including a profile.'}
     RaftConfigApplications:
       type: object
-      required: [revision, applications, unknown, missingMembers]
+      required: [revision, applications, unknown, sharedToken, missingMembers]
       properties:
         revision: {type: integer, format: int64, description: Of this member.}
         applications:
@@ -2350,17 +2485,53 @@ components:
           description: Sorted by name.
           items:
             type: object
-            required: [name, instances, lowestRevision, builds]
+            required: [name, instances, lowestRevision, sharedToken, builds]
             properties:
               name: {type: string, description: '`quarkus.raft-config.application`, or else `quarkus.application.name`.'}
               instances: {type: integer, format: int64}
               lowestRevision: {type: integer, format: int64}
+              sharedToken: {type: integer, format: int64, description: How many of its instances count for `sharedToken` below.}
               builds: {type: array, items: {$ref: '#/components/schemas/RaftConfigRunningBuild'}}
         unknown: {type: integer, format: int64, description: 'How many instances are starting, or are at or behind a follower of an earlier version.'}
+        sharedToken:
+          type: integer
+          format: int64
+          description: >-
+            How many instances of all applications use the shared token, or no TLS. Those at or behind a member or a serving follower of an
+            earlier version count too, because their credentials are unknown.
         missingMembers:
           type: array
           description: The members that have not answered, or have an earlier version. They and their followers are not counted.
           items: {type: string}
+    RaftConfigTokens:
+      type: object
+      required: [revision, tokens, missingMembers]
+      properties:
+        revision: {type: integer, format: int64, description: Of the store.}
+        tokens: {type: array, description: The oldest first., items: {$ref: '#/components/schemas/RaftConfigToken'}}
+        missingMembers:
+          type: array
+          description: The members that have not answered. Their followers are not counted.
+          items: {type: string}
+    RaftConfigToken:
+      type: object
+      required: [id, application, profiles, revision, by, at]
+      properties:
+        id: {type: string, description: Names the token. It is not secret.}
+        application: {type: string}
+        profiles: {type: array, items: {type: string}}
+        revision: {type: integer, format: int64, description: The revision that has stored it.}
+        by: {type: string, description: Who has created it; empty without a login.}
+        at: {type: string, format: date-time}
+        comment: {type: string}
+        token: {type: string, description: Only when it is created. The value of `quarkus.raft-config.follow-token`.}
+        sharedSecrets:
+          type: array
+          description: Only when it is created. The names of the secrets that it reads although they are not its own.
+          items: {type: string}
+        instances: {type: integer, format: int64, description: Only in the list. How many instances follow with it now.}
+        inUse: {type: boolean, description: 'Only in the list. Missing if no instance is known to use it, but a member has not answered, or an instance counts for `sharedToken`.'}
+        ofEarlierSecret: {type: boolean, description: 'Only in the list. `true` if it is not made from the present `peer.secret`, otherwise missing.'}
     RaftConfigRunningBuild:
       type: object
       required: [id, fingerprint, profiles, instances, lowestRevision, restartPending, failed]
@@ -3303,6 +3474,10 @@ components:
         clusterId: {type: string, description: The cluster that the backup was taken from.}
         nodeId: {type: string, description: The node that the backup was taken from.}
         takenAt: {type: string, format: date-time}
+        tokens:
+          type: array
+          description: The tokens in the backup, if it has any. Withdraw again those that were withdrawn after it was taken.
+          items: {$ref: '#/components/schemas/RaftConfigToken'}
         dryRun: {type: boolean, description: '`true` if the request was only checked, otherwise missing.'}
         appliedOn: {$ref: '#/components/schemas/RaftConfigAppliedOn'}
         notYetOn: {$ref: '#/components/schemas/RaftConfigNotYetOn'}

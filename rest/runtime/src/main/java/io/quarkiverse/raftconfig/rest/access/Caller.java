@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.access;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -125,7 +126,12 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
 
     /** Writes the outcome of {@code operation} to the audit log. */
     public <T> Uni<T> audited(String what, Uni<T> operation) {
-        return operation.onItem().invoke(() -> Audit.done(name, what)).onFailure().invoke(failure -> {
+        return audited(what, result -> what, operation);
+    }
+
+    /** @param done describes it by its result */
+    public <T> Uni<T> audited(String what, Function<T, String> done, Uni<T> operation) {
+        return operation.onItem().invoke(result -> Audit.done(name, done.apply(result))).onFailure().invoke(failure -> {
             Problem problem = Problem.of(failure);
             if (problem.is(504)) {
                 Audit.done(name, what + ", outcome unknown");

@@ -3,50 +3,37 @@ package io.quarkiverse.raftconfig.rest.applications;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.Applications;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.cluster.Members;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.smallrye.mutiny.Uni;
 
-/** Lists the running applications. It asks only the members, to which followers have reported. */
+/** Lists the running applications. */
 public record ApplicationList(Node node) {
 
     public Uni<ResponseBuilder> read(Call call) {
         Caller caller = Caller.of(call);
         caller.requireAny();
         call.throwIfInvalid();
-        Applications applications = Members.requireMember(node).applications();
-        NodeStatus status = node.status();
-        SortedMap<NodeId, CompletableFuture<Frame.Census>> answers = new TreeMap<>();
-        answers.put(status.identity().nodeId(), applications.census().toCompletableFuture());
-        status.membership().replicas().forEach(replica -> answers.computeIfAbsent(replica.node(),
-                member -> applications.censusOf(member, node.limits().censusMillis()).toCompletableFuture()));
-        return Responses.onWorker(() -> CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)))
-                .map(done -> {
-                    ObjectNode view = view(Frame.Census.sum(answers.values().stream().map(CompletableFuture::join)), caller);
-                    answers.entrySet().stream().filter(it -> it.getValue().join().builds().isEmpty())
-                            .map(it -> it.getKey().value()).forEach(view.putArray("missingMembers")::add);
-                    return Responses.ok(view);
-                });
+        return AllInstances.of(node).map(running -> {
+            ObjectNode view = view(running.census(), caller);
+            running.missingMembers().forEach(view.putArray("missingMembers")::add);
+            return Responses.ok(view);
+        });
     }
 
     private ObjectNode view(Frame.Census census, Caller caller) {
@@ -61,12 +48,14 @@ public record ApplicationList(Node node) {
         ArrayNode list = view.putArray("applications");
         byName.forEach((name, builds) -> add(list.addObject().put("name", name), builds));
         Instances unknown = census.builds().get(Build.UNKNOWN);
-        return view.put("unknown", unknown == null ? 0 : unknown.count());
+        return view.put("unknown", unknown == null ? 0 : unknown.count()).put("sharedToken",
+                census.builds().values().stream().mapToLong(Instances::withSharedToken).sum());
     }
 
     private static void add(ObjectNode application, SortedMap<Build, Instances> builds) {
         Instances all = builds.values().stream().reduce(Instances::and).orElseThrow();
         ArrayNode list = application.put("instances", all.count()).put("lowestRevision", all.lowestRevision())
+                .put("sharedToken", all.withSharedToken())
                 .putArray("builds");
         builds.forEach((build, instances) -> {
             ObjectNode view = list.addObject().put("id", build.id()).put("fingerprint", build.schema());

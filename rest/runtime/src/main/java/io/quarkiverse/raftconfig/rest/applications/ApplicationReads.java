@@ -94,7 +94,7 @@ public record ApplicationReads(Node node, NameRules names) {
         Caller.of(call).requireReadBelow(Name.withProfile(application, ""));
         call.throwIfInvalid();
         return Members.requireMember(node).applications().builds().stream()
-                .filter(it -> it.application().equals(application) && !it.equals(Build.UNKNOWN)
+                .filter(it -> it.application().equals(application) && !it.isUnknown()
                         && (id == null || it.id().equals(id)))
                 // A build of an earlier version can't answer.
                 .min(Comparator.comparing(it -> it.profiles().isEmpty()))

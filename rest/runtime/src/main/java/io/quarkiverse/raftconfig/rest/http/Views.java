@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.writes.Drift;
@@ -194,5 +195,13 @@ public final class Views {
 
     private static @Nullable String valueOf(@Nullable Property property) {
         return property == null ? null : property.value();
+    }
+
+    /** Without the token itself, which the store does not have. */
+    public static ObjectNode token(Token token) {
+        ObjectNode view = Json.object().put("id", token.id()).put("application", token.scope().application());
+        token.scope().profiles().forEach(view.putArray("profiles")::add);
+        view.put("revision", token.revision()).put("by", token.by()).put("at", token.at().toString());
+        return token.comment() == null ? view : view.put("comment", token.comment());
     }
 }

@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.writes.Target;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -44,6 +45,9 @@ public final class Backups {
     public Uni<ResponseBuilder> backup(Call call) {
         Caller.of(call).requireAdmin();
         MediaTypes.accepted(call.headers(), MediaTypes.OCTETS);
+        if (client.scope() != null) {
+            throw Problem.conflict("This node has only the properties of its application. Take the backup from a member");
+        }
         return Caller.of(call).audited("take a backup", client.backup(call.readOptions())
                 .flatMap(backup -> responses.large(call.context(), () -> file(backup))));
     }
@@ -84,6 +88,8 @@ public final class Backups {
                 .put("clusterId", backup.clusterId())
                 .put("nodeId", backup.nodeId())
                 .put("takenAt", Instant.ofEpochMilli(backup.takenAtMillis()).toString());
+        // Those that were withdrawn since are valid again.
+        backup.state().visible().tokens().forEach(token -> view.withArray("tokens").add(Views.token(token)));
         return writeResponses.response(request, 200, backup.revision(), view);
     }
 }

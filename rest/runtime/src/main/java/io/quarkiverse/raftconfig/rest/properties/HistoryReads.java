@@ -138,6 +138,9 @@ public final class HistoryReads {
     }
 
     static Problem noSuchRevision(long revision, VisibleState state) {
+        if (revision > 0 && revision <= state.revision()) {
+            return Problem.notFound("Revision " + revision + " has nothing that the token of this node covers");
+        }
         return Problem.notFound(revision == 0 ? "Revision 0 is the empty store, and has no changes"
                 : "There is no revision " + revision + " yet. The newest is " + state.revision());
     }

@@ -1,0 +1,37 @@
+package io.quarkiverse.raftconfig.rest.applications;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+import io.quarkiverse.raftconfig.cluster.ask.Applications;
+import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.rest.cluster.Members;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.smallrye.mutiny.Uni;
+
+/**
+ * The running instances. Only the members are asked, to which followers have reported.
+ *
+ * @param missingMembers those that have not answered. Their instances and followers are not counted
+ */
+record AllInstances(Frame.Census census, List<String> missingMembers) {
+
+    /** @throws Problem on a follower */
+    static Uni<AllInstances> of(Node node) {
+        Applications applications = Members.requireMember(node).applications();
+        NodeStatus status = node.status();
+        SortedMap<NodeId, CompletableFuture<Frame.Census>> answers = new TreeMap<>();
+        answers.put(status.identity().nodeId(), applications.census().toCompletableFuture());
+        status.membership().replicas().forEach(replica -> answers.computeIfAbsent(replica.node(),
+                member -> applications.censusOf(member, node.limits().censusMillis()).toCompletableFuture()));
+        return Responses.onWorker(() -> CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)))
+                .map(done -> new AllInstances(Frame.Census.sum(answers.values().stream().map(CompletableFuture::join)),
+                        answers.entrySet().stream().filter(it -> it.getValue().join().builds().isEmpty())
+                                .map(it -> it.getKey().value()).toList()));
+    }
+}

@@ -1,0 +1,151 @@
+package io.quarkiverse.raftconfig.rest.applications;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.PropertyValue;
+import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.cluster.Members;
+import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.Timeout;
+import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.writes.Tokens;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+
+/** Creates, lists and withdraws the tokens with which one application follows. */
+public record ApplicationTokens(Node node, ConfigClient client) {
+
+    /** An instance announces its profiles in one short text. */
+    private static final int PROFILES_LENGTH_MAX = 100;
+
+    /** Handles {@code {"profiles": ["staging"], "comment": "..."}}. Both fields are optional, and so is the body. */
+    public Uni<ResponseBuilder> create(Call call, String application) {
+        Caller caller = begin(call, application);
+        boolean wantsText = call.wantsOnlyText();
+        if (!wantsText) {
+            MediaTypes.accepted(call.headers(), MediaTypes.JSON);
+        }
+        ObjectNode body = call.body().length == 0 ? Json.object() : call.json();
+        call.checks().knownFields(body, "", "profiles", "comment");
+        List<String> profiles = profiles(body.get("profiles"), call.checks());
+        profiles.stream().filter(profile -> !profile.equals(application) && isApplication(profile))
+                .forEach(profile -> call.checks().addViolation("profiles", "must not have " + profile
+                        + ", which is another application. The token would read its properties and secrets"));
+        String comment = call.checks().comment(body);
+        if (comment != null && !PropertyValue.isUnicode(comment)) {
+            call.checks().addViolation("comment", "must be Unicode text");
+        }
+        Timeout timeout = call.timeout();
+        call.throwIfInvalid();
+        return caller.audited("create a token of " + application,
+                created -> "create the token " + created.token().id() + " of " + application,
+                client.createToken(application, profiles, caller.name(), comment, timeout.left()))
+                .map(created -> wantsText ? Response.status(201).entity(created.text()).type(MediaTypes.TEXT)
+                        : Responses.ok(view(created)).status(201));
+    }
+
+    private static List<String> profiles(@Nullable JsonNode given, Checks checks) {
+        if (given == null || given.isNull()) {
+            return List.of("prod");
+        }
+        List<String> profiles = new ArrayList<>();
+        given.forEach(it -> profiles.add(it.isTextual() ? it.textValue() : ""));
+        if (!given.isArray() || profiles.isEmpty() || !profiles.stream().allMatch(PropertyName::isProfile)) {
+            checks.addViolation("profiles", "must be a list of one or more profiles, such as [\"prod\", \"eu\"]");
+        }
+        checks.limited("profiles", String.join(",", profiles), PROFILES_LENGTH_MAX);
+        return profiles;
+    }
+
+    private boolean isApplication(String profile) {
+        return PropertyName.canNameApplication(profile) && Stream
+                .concat(client.state().tokens().stream().map(it -> it.scope().application()),
+                        Members.requireMember(node).applications().builds().stream().map(Build::application))
+                .anyMatch(profile::equals);
+    }
+
+    /** With the secrets that the holder reads although they are not its own. */
+    private ObjectNode view(Tokens.Created created) {
+        Scope scope = created.token().scope();
+        ObjectNode view = Views.token(created.token()).put("token", created.text());
+        ArrayNode shared = view.putArray("sharedSecrets");
+        client.state().table().properties().values().stream()
+                .filter(it -> scope.covers(it.name()) && !scope.owns(it.name()) && client.validator().encryption().isSecret(it))
+                .forEach(it -> shared.add(it.name()));
+        return view;
+    }
+
+    public Uni<ResponseBuilder> list(Call call, String application) {
+        begin(call, application);
+        return client.read(call.readOptions()).flatMap(state -> AllInstances.of(node).map(running -> {
+            ObjectNode view = Json.object().put("revision", state.revision());
+            ArrayNode list = view.putArray("tokens");
+            state.tokens().stream().filter(it -> it.scope().application().equals(application))
+                    .forEach(it -> list.add(view(it, running)));
+            running.missingMembers().forEach(view.putArray("missingMembers")::add);
+            return Responses.ok(view);
+        }));
+    }
+
+    private ObjectNode view(Token token, AllInstances running) {
+        long instances = running.census().builds().values().stream()
+                .mapToLong(it -> it.credentials().getOrDefault(token.id(), 0L)).sum();
+        ObjectNode view = Views.token(token).put("instances", instances);
+        // A member that has not answered may serve its holders, and a node of an earlier version does not pass their tokens on.
+        boolean areAllKnown = running.missingMembers().isEmpty() && running.census().builds().entrySet().stream()
+                .filter(it -> it.getKey().isUnknown() || it.getKey().application().equals(token.scope().application()))
+                .allMatch(it -> it.getValue().withSharedToken() == 0);
+        if (instances > 0 || areAllKnown) {
+            view.put("inUse", instances > 0);
+        }
+        TokenAuthority authority = node.followers().tokens();
+        return authority == null || authority.issuer().equals(token.scope().issuer()) ? view
+                : view.put("ofEarlierSecret", true);
+    }
+
+    public Uni<ResponseBuilder> withdraw(Call call, String application, String id) {
+        Caller caller = begin(call, application);
+        Timeout timeout = call.timeout();
+        call.throwIfInvalid();
+        // Somebody may send the token in place of its id.
+        if (!Token.isId(id)) {
+            throw Problem.notFound("This is not the id of a token. GET /applications/" + application + "/tokens lists the ids");
+        }
+        return caller.audited("withdraw the token " + id + " of " + application,
+                client.withdrawToken(application, id, caller.name(), timeout.left()))
+                .map(revision -> Responses.ok(Json.object().put("id", id).put("revision", revision)));
+    }
+
+    private Caller begin(Call call, String application) {
+        Caller caller = Caller.of(call);
+        caller.requireAdmin();
+        Members.requireMember(node);
+        if (!PropertyName.canNameApplication(application)) {
+            call.checks().addViolation("application",
+                    "must have " + PropertyName.APPLICATION_FORM + ", and not be prod, dev or test");
+        }
+        return caller;
+    }
+}
