@@ -1,4 +1,4 @@
-# Pods of any namespace reach the port for followers if they have this label. They still need the token.
+# Pods of any namespace reach the port for followers if they have this label. They still need a token.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

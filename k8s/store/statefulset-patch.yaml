@@ -20,6 +20,19 @@ spec:
                 secretKeyRef:
                   name: raft-config-backup
                   key: password
+            # Only stores that k8s/store/secrets has created with a key have this Secret.
+            - name: QUARKUS_RAFT_CONFIG_SECRETS_KEY
+              valueFrom:
+                secretKeyRef:
+                  name: raft-config-secrets-key
+                  key: key
+                  optional: true
+          # Half of the limit is the heap, which holds the properties and the history of all applications.
+          resources:
+            requests:
+              memory: 512Mi
+            limits:
+              memory: 1Gi
           # Quarkus reads config/application.properties in the working directory.
           workingDir: /deployments
           volumeMounts:

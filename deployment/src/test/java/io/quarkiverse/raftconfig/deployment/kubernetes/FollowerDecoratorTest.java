@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.smallrye.config.EnvConfigSource;
 
 /** The generated pods of a service that follows. {@code KubernetesStoreIT} runs them. */
 class FollowerDecoratorTest {
@@ -29,13 +30,24 @@ class FollowerDecoratorTest {
     @ParameterizedTest
     @MethodSource
     void haveTheLabelAndTheToken(HasMetadata resource) {
-        assertThat(yaml(FOLLOWS, resource)).contains(LABEL, "QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN", SECRET, "optional: true");
+        assertThat(yaml(FOLLOWS, resource)).contains(LABEL, "QUARKUS_RAFT_CONFIG_FOLLOW_", SECRET + "-shop", "optional: true");
     }
 
     static Stream<HasMetadata> haveTheLabelAndTheToken() {
         return Stream.of(resource(Deployment.class, "shop", POD), resource(StatefulSet.class, "shop", POD),
                 resource(Job.class, "shop", POD), resource(CronJob.class, "shop", "{jobTemplate: {spec: " + POD + "}}"),
                 resource(Job.class, "shop-flyway-init", POD.replace("name: shop", "env: [{name: QUARKUS_INIT_AND_EXIT}]")));
+    }
+
+    @Test
+    void theTokenOfTheApplicationWinsAgainstTheSharedOne() {
+        Map<String, String> named = Map.of(FOLLOW, "raft-config-peers.config:7431", "quarkus.raft-config.application",
+                "Order_s");
+
+        assertThat(yaml(named, resource(Deployment.class, "shop", POD))).containsSubsequence("envFrom", SECRET + "\"",
+                SECRET + "-order-s\"");
+        assertThat(new EnvConfigSource(Map.of("QUARKUS_RAFT_CONFIG_FOLLOW_token", "a token"), 300)
+                .getValue("quarkus.raft-config.follow-token")).as("the variable of the key \"token\"").isEqualTo("a token");
     }
 
     @Test
