@@ -43,7 +43,7 @@ final class ApplicationsLoad {
     private final PrintStream out;
     private final List<FollowerNode> nodes = new ArrayList<>();
 
-    private record Accepting(Build build) implements Application {
+    record Accepting(Build build) implements Application {
         private static final Finding USED = new Finding(new Usage(Effect.LIVE, List.of(), List.of(), null, null), false, null,
                 null,
                 false, List.of());

@@ -32,6 +32,8 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
  */
 public final class Load {
     private static final Path APP = Path.of("integration-tests/app/target/quarkus-app/quarkus-run.jar");
+    private static final Path STORE = Path.of("store/target/quarkus-app/quarkus-run.jar");
+    private static final Path ORDERS = Path.of("integration-tests/orders/target/quarkus-app/quarkus-run.jar");
     private static final Path DIRECTORY = Path.of("integration-tests/benchmarks/target/load");
     private static final List<String> JVM = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:MetaspaceSize=128m");
     private static final List<Integer> WRITERS = List.of(1, 64, 256);
@@ -60,6 +62,7 @@ public final class Load {
             case "start-up" -> new StartUp(DIRECTORY, JVM, Map.of(), load.out).compare(apps(args));
             case "follower-start" -> load.followerStart(apps(args));
             case "applications" -> load.applications(number(args, 200));
+            case "tokens" -> load.tokens(number(args, 200));
             case "footprint" -> load.footprint(number(args, 1_000_000));
             case "followers" -> load.followers(number(args, 200), args.length < 3 ? 5 : Integer.parseInt(args[2]));
             case "cold" -> load.cold(seconds(args, 10));
@@ -79,6 +82,7 @@ public final class Load {
                                        Load start-up <app> <app> ...   what jars or executables need to start, compared with the first
                                        Load follower-start <app> ...   the same, as followers with a token
                                        Load applications [count]       writes to a store with so many applications, and five followers of each
+                                       Load tokens [applications]      what a follower with its own token pays for so many others, and how soon it gets a change
                                        Load footprint [writes]         disk and memory of three replicas while so much is written
                                        Load followers [followers] [processes]  changes on their way to many followers, also while nodes are killed
                                        Load cold [seconds]             writes to replicas that have just started, restart and are killed, and to etcd
@@ -313,6 +317,13 @@ public final class Load {
         try (Cluster cluster = cluster("applications")) {
             new ApplicationsLoad(cluster, out).measure(count);
         }
+    }
+
+    private void tokens(int applications) throws IOException {
+        TokensLoad load = new TokensLoad(STORE.toAbsolutePath(), DIRECTORY.resolve("tokens").toAbsolutePath(), JVM,
+                applications, out);
+        load.compareWithAndWithoutOthers(ORDERS.toAbsolutePath());
+        load.measureArrivals();
     }
 
     /** Gives {@code member} a port for followers, and returns its address. */

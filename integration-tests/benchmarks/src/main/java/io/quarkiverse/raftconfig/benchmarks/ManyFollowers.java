@@ -20,6 +20,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.Lanes;
@@ -28,6 +30,7 @@ import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
 import io.quarkiverse.raftconfig.cluster.wire.FeedSettings;
 import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
+import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -112,15 +115,22 @@ final class ManyFollowers {
 
     /** Does not wait for its state. */
     FollowerNode start(int number, boolean serves) {
+        return start(number, serves, null);
+    }
+
+    /** @param token null for the secret of the members */
+    FollowerNode start(int number, boolean serves, @Nullable ApplicationToken token) {
         NodeId id = new NodeId("follower-" + number);
         TcpFeedTransport transport = new TcpFeedTransport(loop,
                 FeedSettings.of("127.0.0.1", 0, SERVED_MAX, TimeLimits.PRODUCTION),
-                new PeerSecurity(SecretCredentials.withFollowers(secret, null, id), false), id);
+                new PeerSecurity(
+                        token == null ? SecretCredentials.withFollowers(secret, null, id) : SecretCredentials.of(token), false),
+                id);
         Random random = new Random();
         FollowerNode node = new FollowerNode(id,
                 new FollowerNode.Ports(loop, new Lanes(lane, lane, lane, () -> {
                 }), transport, FollowerNode.Keeper.NONE, new WorkTimes()),
-                serves ? SERVED_MAX : 0, random);
+                serves ? SERVED_MAX : 0, null, token == null ? null : token.scope(), random);
         node.addListener(new NodeListener() {
             @Override
             public void stateChanged(PublishedState before, PublishedState after) {

@@ -89,6 +89,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 @NullMarked
 public final class WiredNode {
     private static final String PROFILE = "prod";
+    private static final String PEER_SECRET = "the secret from which tokens are made";
     private static final Keyring KEYS = new Keyring(ReleasedData.KEY, List.of());
     private static final Validator VALIDATOR = Validation.buildDefaultValidatorFactory().getValidator();
 
@@ -114,12 +115,16 @@ public final class WiredNode {
     }
 
     public WiredNode(Node node, Loop loop, Deployment deployment) {
+        this(node, loop, deployment, KEYS);
+    }
+
+    public WiredNode(Node node, Loop loop, Deployment deployment, Keyring keys) {
         this.node = node;
         this.loop = loop;
         Schema schema = schema(deployment.declared());
         NameRules names = new NameRules(deployment.protectedNames(), NameRules.SECRET, deployment.tried(),
                 deployment.approved(), schema.declaredNames(InternalNames::propertyOf, null));
-        encryption = new Encryption(id(), KEYS, names, Map::of);
+        encryption = new Encryption(id(), keys, names, Map::of);
         shown = new ShownState(node, encryption, loop::execute);
         List<String> profiles = List.of(deployment.name(), PROFILE);
         Forms forms = new Forms(schema::isMap, schema::isMappedMap, schema::isSingle);
@@ -190,7 +195,8 @@ public final class WiredNode {
     public CompletionStage<Integer> serve(FeedTransport transport, List<String> prefixes) {
         RaftNode member = (RaftNode) node;
         MemberFeed feed = new MemberFeed(member, loop, transport,
-                new CheckedFollowersWrites(prefixes, client::writer, node::state), 10);
+                new CheckedFollowersWrites(prefixes, client::writer, node::state), 10,
+                new SecretTokens(id(), List.of(PEER_SECRET), encryption));
         member.serves(feed.followers());
         return feed.open();
     }

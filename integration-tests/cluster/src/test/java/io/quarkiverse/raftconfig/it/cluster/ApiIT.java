@@ -45,6 +45,7 @@ class ApiIT {
         cluster.replicas().forEach(it -> it.set("quarkus.raft-config.election-timeout", "8s"));
         // With a name, they expect other applications.
         cluster.replicas().forEach(it -> it.set("quarkus.raft-config.application", "shop"));
+        cluster.replicas().forEach(Followers::serve);
     }
 
     @Test
@@ -85,6 +86,14 @@ class ApiIT {
         is(200, client.ask().get("/applications"));
         is(200, client.ask().get("/applications/shop/schema"));
         is(200, client.ask().get("/applications/shop/effective"));
+        String tokens = "/applications/orders/tokens";
+        String id = is(201, client.send(Map.of("profiles", List.of("prod", "eu"), "comment", "why")).post(tokens)).path("id");
+        assertThat(is(200, client.ask().get(tokens)).jsonPath().getList("tokens.id")).containsExactly(id);
+        is(200, client.ask().delete(tokens + "/" + id));
+        problem(404, "not-found", client.ask().delete(tokens + "/" + id));
+        problem(400, "invalid-request", client.send(Map.of("profiles", List.of("a b"))).post(tokens));
+        problem(400, "invalid-request", client.send(Map.of()).post("/applications/prod/tokens"));
+        problem(400, "invalid-request", client.send(Map.of("profiles", List.of("shop"))).post(tokens));
     }
 
     private static void backUpAndRestore(Client client) {

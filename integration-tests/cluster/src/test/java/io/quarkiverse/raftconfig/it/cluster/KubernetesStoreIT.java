@@ -14,11 +14,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
+import io.restassured.path.json.JsonPath;
+
 /** {@code k8s/store} and services with generated manifests on a real Kubernetes, by the commands of {@code docs/store.md}. */
 @EnabledIfSystemProperty(named = "kubernetes.directory", matches = ".+", disabledReason = "starts a Kubernetes: run it with -Pkubernetes")
 class KubernetesStoreIT {
     private static final Path SERVICES = StorePage.ROOT.resolve("integration-tests/payments/target");
     private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final List<String> ACCESS = StorePage.blocks("Reach its API");
     private static final List<String> CHANGES = StorePage.blocks("Change a value");
 
     private static Kubernetes kubernetes;
@@ -36,6 +39,7 @@ class KubernetesStoreIT {
         kubernetes.run("cp", "-r", Manifests.DIRECTORY.resolve("store").toString(), clone.resolve("k8s").toString());
         edit("registry.example.com/raft-config", "docker.io/library/raft-config");
         shell(StorePage.blocks("Deploy the store").get(1));
+        shell("kubectl create namespace shop");
     }
 
     @AfterAll
@@ -50,15 +54,15 @@ class KubernetesStoreIT {
         // given two services with a client of the same name, under requests
         deploy("deployment", "orders");
         deploy("deployment", "billing");
-        try (ServiceReads billing = reads("billing")) {
-            try (ServiceReads orders = reads("orders")) {
+        try (ServiceReads billing = reads("shop", "billing")) {
+            try (ServiceReads orders = reads("shop", "orders")) {
                 // when the address of one is tried, then it is stored
-                assertThat(asAdmin(CHANGES.get(2).replace("https://bank.example.com", "http://localhost:8080/banks/new")))
+                assertThat(asAdmin(CHANGES.get(0).replace("https://bank.example.com", "http://localhost:8080/banks/new")))
                         .contains("\"revision\"", "HTTP requests");
 
                 // when it gets a schedule that it can't use, then it rejects that
                 awaitChecks();
-                assertThat(asAdmin(CHANGES.get(3))).contains("\"status\":422", "sync.every");
+                assertThat(asAdmin(CHANGES.get(1))).contains("\"status\":422", "sync.every");
 
                 // when the store is updated, then the service has noticed nothing but its new address
                 edit("newTag: \"1\"", "newTag: \"2\"");
@@ -75,7 +79,7 @@ class KubernetesStoreIT {
                     kubectl -n shop wait --for=delete pod --selector=app.kubernetes.io/name=orders --timeout=2m
                     kubectl -n shop scale deployment/orders --replicas=2
                     kubectl -n shop rollout status deployment/orders""");
-            assertThat(bankOf("orders")).isEqualTo("new");
+            assertThat(bankOf("shop", "orders")).isEqualTo("new");
 
             // and the other service has kept its own all the time
             System.out.println("billing: " + billing.answers());
@@ -93,7 +97,7 @@ class KubernetesStoreIT {
 
         await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> assertThat(shell(uid)).isNotEqualTo(first));
-        assertThat(bankOf("archive")).isEqualTo("old");
+        assertThat(bankOf("shop", "archive")).isEqualTo("old");
     }
 
     @Test
@@ -104,24 +108,92 @@ class KubernetesStoreIT {
     }
 
     @Test
-    void anotherNamespaceGetsTheSameToken() {
-        String secrets = "kubectl get secrets -o jsonpath={.items[*].data} -n ";
-        String ofStore = shell(secrets + "config");
-        String ofShop = shell(secrets + "shop");
+    void theScriptKeepsTheSecretsAndGivesAKeyOnlyToANewStore() {
+        String secrets = "kubectl -n config get secrets -o jsonpath={.items[*].data}";
+        String before = shell(secrets);
+        shell("k8s/store/secrets");
+        assertThat(shell(secrets)).isEqualTo(before).contains("\"key\"");
 
-        shell("k8s/store/secrets shop warehouse");
+        // A store of an earlier version has a peer secret, and no key.
+        assertThat(
+                shell("""
+                        mkdir k8s/earlier && cp k8s/store/secrets k8s/earlier && echo 'namespace: earlier' > k8s/earlier/kustomization.yaml
+                        kubectl create namespace earlier
+                        kubectl -n earlier create secret generic raft-config-peers --from-literal=secret=earlier
+                        k8s/earlier/secrets
+                        kubectl -n earlier get secrets"""))
+                .contains("raft-config-env").doesNotContain("raft-config-secrets-key");
+    }
 
-        assertThat(shell(secrets + "config")).isEqualTo(ofStore);
-        assertThat(shell(secrets + "warehouse")).contains("token").isEqualTo(ofShop);
+    @Test
+    void noRequestFailsWhileServicesMoveFromTheSharedTokenToTheirOwn() throws IOException {
+        // given two services in one namespace, which have the shared token, under requests
+        shell("k8s/store/secrets warehouse");
+        deployWithPause("orders");
+        deployWithPause("billing");
+        awaitSharedToken(2);
+        try (ServiceReads orders = reads("warehouse", "orders"); ServiceReads billing = reads("warehouse", "billing")) {
+            // when each gets a token of its own
+            String move = StorePage.blocks("Replace a token").get(0).replace("shop", "warehouse");
+            String old = idOfNewestToken(asAdmin(move));
+            asAdmin(move.replace("orders", "billing"));
+            awaitSharedToken(0);
+
+            // when that of one is replaced, and withdrawn
+            assertThat(idOfNewestToken(asAdmin(move))).isNotEqualTo(old);
+            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> JsonPath
+                    .from(asAdmin("api applications/orders/tokens"))
+                    .getInt("tokens.find { it.id == '" + old + "' }.instances") == 0);
+            assertThat(asAdmin(StorePage.blocks("Replace a token").get(1).replace("3fa9c1d2e07b55aa", old)))
+                    .contains("\"revision\"");
+
+            // when the shared token is turned off
+            shell(StorePage.blocks("Move from the shared token").get(0).replace("shop", "warehouse"));
+            shell(StorePage.blocks("Update the store").get(0));
+
+            // then both still get changes, and no request has failed
+            asAdmin("put %25billing.quarkus.rest-client.bank.url http://localhost:8080/banks/new");
+            await().atMost(PATIENCE).until(() -> billing.answers().containsKey("new"));
+            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1))
+                    .until(() -> asAdmin("api applications/orders/tokens").contains("\"inUse\":true"));
+            System.out.println("orders: " + orders.answers() + ", billing: " + billing.answers());
+            assertThat(orders.answers().keySet()).isSubsetOf("old", "new");
+            assertThat(billing.answers()).containsOnlyKeys("old", "new");
+        } finally {
+            asAdmin("api properties/%25billing.quarkus.rest-client.bank.url -X DELETE");
+            shell("kubectl delete namespace warehouse");
+        }
+    }
+
+    private static String idOfNewestToken(String output) {
+        return JsonPath.from(output.substring(output.indexOf('{'))).getString("tokens[-1].id");
+    }
+
+    private static void awaitSharedToken(int instances) {
+        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1))
+                .until(() -> JsonPath.from(asAdmin("api applications")).getInt("sharedToken") == instances);
+    }
+
+    /** Without a pause before its stop, any pod loses requests during an update. */
+    private static void deployWithPause(String name) {
+        Path target = SERVICES.resolve(name);
+        kubernetes.images(name, target.resolve("quarkus-app"));
+        shell("""
+                kubectl -n warehouse apply -f '%1$s/kubernetes/kubernetes.yml'
+                kubectl -n warehouse patch deployment %2$s --type=json -p '[{"op": "add",
+                  "path": "/spec/template/spec/containers/0/lifecycle", "value": {"preStop": {"exec": {"command": ["sleep", "5"]}}}}]'
+                kubectl -n warehouse rollout status deployment/%2$s"""
+                .formatted(target, name));
+        bankOf("warehouse", name);
     }
 
     private static void deploy(String kind, String name) {
         Path target = SERVICES.resolve(name);
         kubernetes.images(name, target.resolve("quarkus-app"));
-        shell(StorePage.blocks("Let a service follow").get(1).replace("target", "'" + target + "'"));
+        asAdmin(StorePage.blocks("Let a service follow").get(1).replace("orders", name).replace("target", "'" + target + "'"));
         shell("kubectl -n shop rollout status " + kind + "/" + name);
         assertThat(shell("kubectl -n shop get pods --selector=raft-config.quarkiverse.io/follower=true")).contains(name);
-        assertThat(bankOf(name)).isEqualTo("old");
+        assertThat(bankOf("shop", name)).isEqualTo("old");
     }
 
     /** On a busy machine, a new pod needs more than the second that a check may take, and is then not asked for a while. */
@@ -130,18 +202,19 @@ class KubernetesStoreIT {
                 .until(() -> asAdmin("put '%25orders.sync.every?dryRun=true' never").contains("violations"));
     }
 
-    private static ServiceReads reads(String service) {
-        return new ServiceReads(kubernetes, address(service), "/payments");
+    private static ServiceReads reads(String namespace, String service) {
+        return new ServiceReads(kubernetes, address(namespace, service), "/payments");
     }
 
     /** Waits until the Service has a pod. */
-    private static String bankOf(String service) {
-        return shell("curl -sf --max-time 30 --retry 200 --retry-delay 1 --retry-connrefused http://" + address(service)
-                + "/payments");
+    private static String bankOf(String namespace, String service) {
+        return shell(
+                "curl -sf --max-time 30 --retry 200 --retry-delay 1 --retry-connrefused http://" + address(namespace, service)
+                        + "/payments");
     }
 
-    private static String address(String service) {
-        return shell("kubectl -n shop get service " + service + " -o jsonpath={.spec.clusterIP}");
+    private static String address(String namespace, String service) {
+        return shell("kubectl -n " + namespace + " get service " + service + " -o jsonpath={.spec.clusterIP}");
     }
 
     /** With the forwarded port and the password of the page. */
@@ -150,7 +223,7 @@ class KubernetesStoreIT {
                 %s > /dev/null 2>&1 &
                 trap "kill $!" EXIT
                 curl -s -o /dev/null --retry 60 --retry-delay 1 --retry-connrefused http://127.0.0.1:8090/q/health/ready
-                %s%s""".formatted(CHANGES.get(0).strip(), CHANGES.get(1), command));
+                %s%s""".formatted(ACCESS.get(0).strip(), ACCESS.get(1), command));
         System.out.println(response);
         return response;
     }

@@ -1,13 +1,18 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
+import static io.quarkiverse.raftconfig.it.cluster.Operator.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.nullValue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Tag;
@@ -17,12 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.restassured.RestAssured;
 import io.restassured.http.ContentType;
+import io.restassured.path.json.JsonPath;
 import io.restassured.specification.RequestSpecification;
 
 /** The module {@code store} as a process: the jar, or with {@code -Dnative} the executable. */
 @Tag("thorough")
 class StoreIT {
     private static final String ADMIN_PASSWORD = "QUARKUS_SECURITY_USERS_EMBEDDED_USERS_ADMIN";
+
+    private static final String TOKENS = "/raft-config/v1/applications/orders/tokens";
 
     @TempDir
     private Path directory;
@@ -83,6 +91,62 @@ class StoreIT {
     }
 
     @Test
+    void aServiceWithItsTokenGetsOnlyItsOwnAlsoAfterARestore() throws IOException {
+        try (Replica store = store(); Replica orders = process("orders", ThreeReplicas.app())) {
+            // given a store with the secrets of two applications
+            store.set(ADMIN_PASSWORD, "of-admin");
+            store.set("quarkus.raft-config.secrets.key", Cluster.secret());
+            store.set("quarkus.raft-config.names.secret", "*password,shop.banner");
+            start(store);
+            assertThat(put(as("admin", store), "%billing.db.password", "of billing")).isEqualTo(201);
+            assertThat(put(as("admin", store), "%orders.shop.banner", "Secret")).isEqualTo(201);
+
+            // when one of them starts with the address and a token
+            JsonPath token = as("admin", store).post(TOKENS).then().statusCode(201).extract().jsonPath();
+            orders.set("quarkus.raft-config.follow", "127.0.0.1:" + store.setting("quarkus.raft-config.followers.port"));
+            orders.set("QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN", token.getString("token"));
+            start(orders);
+
+            // then it has its secret without a key, and nothing of the other one
+            assertThat(Api.injectedBanner(orders)).isEqualTo("Secret");
+            for (String path : List.of("properties", "revisions", "export", "diff?from=0")) {
+                assertThat(orders.get("/raft-config/v1/" + path).body()).as(path).contains("%orders.")
+                        .doesNotContain("billing");
+            }
+            soon().untilAsserted(() -> as("admin", store).get(TOKENS).then().body("tokens[0].inUse", is(true),
+                    "tokens[0].by", is("admin"), "tokens[0].token", nullValue()));
+            as("admin", store).get("/raft-config/v1/applications").then().body("sharedToken", is(0));
+
+            // when the store loses its data, and restores a backup, then the service comes back
+            byte[] backup = as("admin", store).get("/raft-config/v1/backup").asByteArray();
+            store.stop();
+            store.wipe();
+            start(store);
+            as("admin", store).contentType(ContentType.BINARY).body(backup).post("/raft-config/v1/restore").then()
+                    .statusCode(200)
+                    .body("tokens[0].id", is(token.getString("id")));
+            assertThat(put(as("admin", store).header("If-Match", "*"), "%orders.shop.banner", "Restored")).isEqualTo(200);
+            soon().until(() -> Api.injectedBanner(orders), "Restored"::equals);
+
+            // when its token is withdrawn, then it keeps its values, and does not start again
+            as("admin", store).delete(TOKENS + "/" + token.getString("id")).then().statusCode(200);
+            soon().untilAsserted(() -> assertThat(orders.log()).content().containsPattern("ERROR .*RAFTCFG01249"));
+            assertThat(Api.injectedBanner(orders)).isEqualTo("Restored");
+            assertThat(orders.get("/q/health/ready").status()).isEqualTo(200);
+            orders.stop();
+            assertThat(Files.readString(orders.dataDirectory().resolve("followed"), StandardCharsets.ISO_8859_1))
+                    .contains("%orders.").doesNotContain("billing", "Restored");
+            orders.start();
+            await().atMost(Cluster.START_TIMEOUT).until(() -> !orders.isAlive());
+
+            // and the audit log has the id, and no log has the token
+            assertThat(store.log()).content().contains("admin: create the token " + token.getString("id"),
+                    "admin: withdraw the token " + token.getString("id")).doesNotContain(token.getString("token"));
+            assertThat(orders.log()).content().contains("The node can't start").doesNotContain(token.getString("token"));
+        }
+    }
+
+    @Test
     void oneCommandStartsItAndPrintsWhatAServiceNeeds() throws IOException {
         // given what the command has printed
         List<Integer> ports = Ports.free(2);
@@ -102,8 +166,10 @@ class StoreIT {
                     .doesNotContain("CLUSTER OF ONE");
 
             // when a service starts with these variables, and a value is written with that password
-            Pattern.compile("(?m)^export (QUARKUS_\\w+)=(.*)").matcher(printed).results()
-                    .forEach(it -> service.set(it.group(1), it.group(2)));
+            for (MatchResult export : Pattern.compile("(?m)^export (QUARKUS_\\w+)=.*").matcher(printed).results().toList()) {
+                Process shell = new ProcessBuilder("sh", "-c", export.group() + "; printenv " + export.group(1)).start();
+                service.set(export.group(1), new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+            }
             start(service);
             String password = printed.replaceFirst("(?s).*Password: (\\w+).*", "$1");
             assertThat(put(RestAssured.given().baseUri(address).auth().preemptive().basic("admin", password),
@@ -113,6 +179,10 @@ class StoreIT {
             // then the service uses it
             await().atMost(Cluster.START_TIMEOUT)
                     .untilAsserted(() -> assertThat(Api.injectedBanner(service)).isEqualTo("Hello"));
+
+            // and the new store has a key for secrets
+            assertThat(RestAssured.given().baseUri(address).auth().preemptive().basic("admin", password)
+                    .get("/raft-config/v1/status").jsonPath().getString("secrets.key")).isNotNull();
         } finally {
             run.destroyForcibly().onExit().join();
         }

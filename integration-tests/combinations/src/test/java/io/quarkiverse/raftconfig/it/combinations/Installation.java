@@ -24,11 +24,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.cluster.follow.Timing;
 import io.quarkiverse.raftconfig.cluster.node.VirtualCluster;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.Lanes;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Name;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
 import io.quarkiverse.raftconfig.runtime.WiredNode.Deployment;
@@ -142,14 +145,32 @@ final class Installation {
         return follow(deployment("orders", Integer.class, List.of(more)));
     }
 
+    /** A third application, with the shared token. */
+    WiredNode startBilling() {
+        return follow(deployment("billing", Integer.class, List.of()));
+    }
+
+    /** @param sent gets all that the member sends to it */
+    WiredNode startOrdersWithItsToken(Consumer<byte[]> sent) {
+        ApplicationToken token = ApplicationToken
+                .parse(json(leader(), new Exchange("POST", "applications/orders/tokens")).get("token").textValue());
+        return follow(deployment("orders", Integer.class, List.of()), feed.withToken(token.key(), sent), token);
+    }
+
     private WiredNode follow(Deployment deployment) {
+        return follow(deployment, feed, null);
+    }
+
+    private WiredNode follow(Deployment deployment, FeedTransport transport, @Nullable ApplicationToken token) {
         SimLoop loop = newLoop();
         Lanes lanes = new Lanes(loop::execute, loop::execute, loop::execute, loop::kill);
         SplittableRandom random = new SplittableRandom(nodes.size());
         FollowerNode follower = new FollowerNode(new NodeId(deployment.name() + "-follower"),
-                new FollowerNode.Ports(loop, lanes, feed, FollowerNode.Keeper.NONE, cluster.times()), 0, random);
+                new FollowerNode.Ports(loop, lanes, transport, FollowerNode.Keeper.NONE, cluster.times()), 0, null,
+                token == null ? null : token.scope(), random);
         follower.start(null, List.of(leader + ":7431"), null, random);
-        WiredNode node = new WiredNode(follower, loop, deployment);
+        WiredNode node = token == null ? new WiredNode(follower, loop, deployment)
+                : new WiredNode(follower, loop, deployment, new Keyring(null, List.of(token.secretsKey())));
         nodes.put(node.id(), node);
         get(follower.caughtUp());
         time().passMillis(Timing.ALIVE_MILLIS + SETTLE_MILLIS);

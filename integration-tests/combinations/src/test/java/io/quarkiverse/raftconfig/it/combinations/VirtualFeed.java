@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 
 /** The port of one member for its followers, in memory. The member and all followers share it. Its links never fail. */
-final class VirtualFeed implements FeedTransport {
+class VirtualFeed implements FeedTransport {
     private static final long DELAY_MICROS = 100;
 
     private final VirtualTime time;
@@ -32,8 +32,25 @@ final class VirtualFeed implements FeedTransport {
 
     @Override
     public CompletionStage<FeedLink> dial(String address) {
+        return dial(null, frame -> {
+        });
+    }
+
+    /** For a follower with this token. {@code sent} gets all that the member sends to it. */
+    FeedTransport withToken(String key, Consumer<byte[]> sent) {
+        return new VirtualFeed(time) {
+            @Override
+            public CompletionStage<FeedLink> dial(String address) {
+                return VirtualFeed.this.dial(key, sent);
+            }
+        };
+    }
+
+    private CompletionStage<FeedLink> dial(@Nullable String tokenKey, Consumer<byte[]> sent) {
         End ofFollower = new End(true);
         End ofMember = new End(false);
+        ofMember.tokenKey = tokenKey;
+        ofMember.sent = sent;
         ofFollower.other = ofMember;
         ofMember.other = ofFollower;
         Objects.requireNonNull(accepted, "the port is not open").accept(ofMember);
@@ -51,6 +68,9 @@ final class VirtualFeed implements FeedTransport {
         private End other = this;
         private @Nullable Listener listener;
         private boolean closed;
+        private @Nullable String tokenKey;
+        private Consumer<byte[]> sent = frame -> {
+        };
 
         End(boolean hasDialled) {
             this.hasDialled = hasDialled;
@@ -64,6 +84,7 @@ final class VirtualFeed implements FeedTransport {
 
         @Override
         public void send(byte[] frame) {
+            sent.accept(frame);
             tellOther(it -> it.received(frame.clone()));
         }
 
@@ -95,6 +116,11 @@ final class VirtualFeed implements FeedTransport {
         @Override
         public boolean mayServe() {
             return hasDialled;
+        }
+
+        @Override
+        public @Nullable String tokenKey() {
+            return tokenKey;
         }
 
         @Override

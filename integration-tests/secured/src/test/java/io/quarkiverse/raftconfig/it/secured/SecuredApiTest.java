@@ -71,6 +71,9 @@ class SecuredApiTest {
             GET /applications                 -                                                  401 403 200 200 200 200
             GET /applications/{application}/schema  -                                            401 403 404 403 404 404
             GET /applications/{application}/effective  -                                         401 403 404 403 404 404
+            GET /applications/{application}/tokens  -                                            401 403 403 403 403 200
+            POST /applications/{application}/tokens  {}                                          401 403 403 403 403 409
+            DELETE /applications/{application}/tokens/{id}  -                                    401 403 403 403 403 404
             GET /backup                       -                                                  401 403 403 403 403 200
             POST /restore                     -                                                  401 403 403 403 403 415
             GET /members                      -                                                  401 403 200 200 200 200
