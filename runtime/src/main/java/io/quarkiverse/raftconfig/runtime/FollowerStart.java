@@ -68,7 +68,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
         SecureRandom random = new SecureRandom();
         Encryption encryption = new Encryption(self.value(), settings.keyring(), names, Map::of);
         FollowerNode node = new FollowerNode(self, new FollowerNode.Ports(loop, threads.lanes(), transport, keeper, times),
-                serves ? followers.max() : 0, serves ? SecretTokens.of(self, settings.tls(), encryption) : null,
+                serves ? followers.max() : 0, serves ? SecretTokenAuthority.of(self, settings.tls(), encryption) : null,
                 settings.scope(), random);
         node.start(directory == null ? null : kept(directory), settings.follow(), serves ? ownHost() : null, random);
 

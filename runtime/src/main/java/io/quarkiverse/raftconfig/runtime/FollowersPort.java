@@ -57,7 +57,7 @@ record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Writer> wr
                     new WriteValidator(settings.writeLimits(), ApplicationChecks.NONE, encryption)));
             MemberFeed feed = new MemberFeed(node, loop, transport,
                     new CheckedFollowersWrites(followers.write().orElse(List.of()), writer::get, node::state), followers.max(),
-                    SecretTokens.of(self, settings.tls(), encryption));
+                    SecretTokenAuthority.of(self, settings.tls(), encryption));
             feed.open().toCompletableFuture().join();
             node.serves(feed.followers());
             return new FollowersPort(loop, feed, writer);

@@ -131,7 +131,6 @@ final class NodeStart {
         EmbeddedNode node = FollowerStart.begin(settings, names, name, cleanups);
         cleanups.replaceAllBy(node::close);
         await(node);
-
         if (!node.status().hasState()) {
             RaftConfigLog.LOG.startsWithDeployedValues(name.value(), settings.follow().isEmpty() ? key("follow") + " is not set"
                     : "it still waits for " + node.status().waitingFor() + " at " + String.join(", ", settings.follow()));

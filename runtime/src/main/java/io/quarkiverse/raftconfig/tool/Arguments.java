@@ -29,7 +29,7 @@ record Arguments(Command command, Path directory, @Nullable NodeId nodeId, @Null
             verify   checks the data directory of a node that is not running, and changes nothing.
             recover  founds a new cluster with one member from it. Use it only if the majority of the old cluster is lost
                      for good. Without --yes it prints what it would do and what may be lost, and changes nothing.
-            token    prints a token that allows other applications to follow the cluster (quarkus.raft-config.follow-token).
+            token    prints the shared token, with which any application can read all properties (quarkus.raft-config.follow-token).
                      It reads the secret of the nodes from the environment variable QUARKUS_RAFT_CONFIG_PEER_SECRET.
 
             exit codes: 0 intact, or done; 1 damaged; 2 wrong arguments; 3 missing, in use, or written by a later version;

@@ -106,7 +106,7 @@ public final class RaftConfigTool {
                 "Intact: image, journal, every record and the snapshot match their checksums, and all entries can be applied.");
     }
 
-    /** Prints a token that allows other applications to follow the cluster, and nothing else. */
+    /** Prints the shared token, and nothing else. */
     private static void printToken(@Nullable String setting, PrintStream out) throws WrongException {
         if (setting == null || setting.isBlank()) {
             throw new WrongException("The environment variable " + SECRET + " is not set. Set it to the secret of the nodes "

@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.RaftConfigException;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowersWrites;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -91,8 +91,8 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
 
     /** A follower names itself in its writes, and others may pass them on. */
     private static StampedCommand named(@Nullable String follower, StampedCommand write) {
-        String by = write.by().indexOf(FollowerNode.NAME_END) >= 0 ? write.by()
-                : (follower == null ? ANYONE : follower) + FollowerNode.NAME_END + write.by();
+        String by = write.by().indexOf(Question.Write.NAME_END) >= 0 ? write.by()
+                : (follower == null ? ANYONE : follower) + Question.Write.NAME_END + write.by();
         return write.named(CallerName.of(by)).stamped(Transaction.Stamp.NONE);
     }
 

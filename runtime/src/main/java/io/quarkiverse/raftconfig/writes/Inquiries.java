@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -55,9 +55,9 @@ final class Inquiries {
      * Hides the names of other applications from the holder of a token. Its writes have only its own properties, and their
      * author begins with its application.
      */
-    static CompletableFuture<Verdicts> forWriter(Write write, CompletableFuture<Verdicts> verdicts) {
+    static CompletableFuture<Verdicts> hidingOtherApplications(Write write, CompletableFuture<Verdicts> verdicts) {
         String by = write.transaction().by();
-        String application = by.substring(0, Math.max(0, by.indexOf(FollowerNode.NAME_END)));
+        String application = by.substring(0, Math.max(0, by.indexOf(Question.Write.NAME_END)));
         List<String> names = write.origin() != Write.Origin.FOLLOWER ? List.of() : write.concerned().map(Change::name).toList();
         if (names.isEmpty() || !names.stream().allMatch(name -> application.equals(Name.of(name).profile()))) {
             return verdicts;

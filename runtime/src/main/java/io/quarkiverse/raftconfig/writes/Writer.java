@@ -228,8 +228,9 @@ public final class Writer {
     }
 
     private CompletableFuture<Verdicts> ask(Write write, Basis basis, Deadline deadline) {
-        return Inquiries.forWriter(write, calls.askingOthers(() -> Inquiries.of(write, basis, secrets.namesIn(write, basis)),
-                write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline));
+        return Inquiries.hidingOtherApplications(write,
+                calls.askingOthers(() -> Inquiries.of(write, basis, secrets.namesIn(write, basis)),
+                        write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline));
     }
 
     /** Step 1 of a write whose changes are computed from the state. */

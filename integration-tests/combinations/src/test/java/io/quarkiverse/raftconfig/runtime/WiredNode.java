@@ -196,7 +196,7 @@ public final class WiredNode {
         RaftNode member = (RaftNode) node;
         MemberFeed feed = new MemberFeed(member, loop, transport,
                 new CheckedFollowersWrites(prefixes, client::writer, node::state), 10,
-                new SecretTokens(id(), List.of(PEER_SECRET), encryption));
+                new SecretTokenAuthority(id(), List.of(PEER_SECRET), encryption));
         member.serves(feed.followers());
         return feed.open();
     }

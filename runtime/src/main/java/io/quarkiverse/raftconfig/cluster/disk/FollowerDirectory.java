@@ -41,7 +41,7 @@ public final class FollowerDirectory implements AutoCloseable {
     }
 
     /**
-     * @param scope the text of that of its token; empty if the state has all properties
+     * @param scope the scope of the follower's token, as text; empty if the state has all properties
      * @param formerClusters which it has left
      * @param state a whole step of {@code StepWriter}
      * @param confirmedAtMillis when a member last confirmed that state, since 1970

@@ -32,7 +32,7 @@ final class Feed {
     @Nullable
     HolderFilter filter;
     /**
-     * For a token that the state lacks: where a state must be to show that the store lacks it too. Null until that is known.
+     * The result of the linearizable read for an unknown token, which is looked up again at this place. Null until then.
      */
     @Nullable
     Place decisive;
@@ -157,7 +157,7 @@ final class Feed {
     }
 
     /** A holder that lacks no change of its scope is as good as at the newest revision. */
-    long asGoodAs(long reportedRevision) {
+    long effectiveRevision(long reportedRevision) {
         PublishedState state = filter == null ? null : filter.projection.state();
         if (state == null || reportedRevision == 0 || !state.history().reaches(reportedRevision)) {
             return reportedRevision;

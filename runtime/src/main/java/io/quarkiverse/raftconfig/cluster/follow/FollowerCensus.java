@@ -50,11 +50,12 @@ public final class FollowerCensus {
         }
 
         Frame.Report total() {
-            return feed.filter == null ? total : new Frame.Report(total.followers(), feed.asGoodAs(total.lowestRevision()));
+            return feed.filter == null ? total
+                    : new Frame.Report(total.followers(), feed.effectiveRevision(total.lowestRevision()));
         }
 
         Frame.Census instances() {
-            return instancesOrUnknown().map(it -> feed.withCredentials(it.at(feed.asGoodAs(it.lowestRevision()))));
+            return instancesOrUnknown().map(it -> feed.withCredentials(it.at(feed.effectiveRevision(it.lowestRevision()))));
         }
 
         /** A follower of an earlier version reports only how many there are. */

@@ -155,7 +155,8 @@ public final class Following {
         if (input instanceof FollowInput.Connected connected) {
             if (candidate != null && candidate.link == connected.link()) {
                 sendUp(candidate, List
-                        .of(new Frame.Follow(self, settings.address(), settings.address() != null && serving.servesHolders())));
+                        .of(new Frame.Follow(self, settings.address(),
+                                settings.address() != null && serving.tokens() != null)));
             }
         } else if (input instanceof FollowInput.Received received) {
             if (source != null && source.link == received.link()) {

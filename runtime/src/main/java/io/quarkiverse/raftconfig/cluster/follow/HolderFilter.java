@@ -38,9 +38,6 @@ import io.quarkiverse.raftconfig.raft.Bytes;
  */
 final class HolderFilter {
 
-    /** Stands between the application and the rest of an author. */
-    private static final char APPLICATION_END = '/';
-
     final Token token;
     final Projection projection;
     private final Scope scope;
@@ -184,7 +181,7 @@ final class HolderFilter {
             return new Refused(
                     new Frame.Answer(ask.id(), new Reply.Failed(Reply.QuestionFailure.REFUSED, String.valueOf(problem))));
         }
-        StampedCommand named = write.named(scope.application() + APPLICATION_END + write.by());
+        StampedCommand named = write.named(scope.application() + Question.Write.NAME_END + write.by());
         return new Passed(new Frame.Ask(ask.id(), ask.timeoutMillis(), question.apply(Bytes.wrap(CommandCodec.encode(named)))));
     }
 
@@ -204,7 +201,7 @@ final class HolderFilter {
         } else if (key != null && !scope.ownsKey(key)) {
             return "the idempotency key is not one of the application " + scope.application();
         } else if (command instanceof Rollback rollback) {
-            return rollback.prefix().startsWith(scope.prefix()) ? null : onlyOwnNames("this rollback has no such prefix");
+            return rollback.prefix().startsWith(scope.prefix()) ? null : onlyOwnNames("this rollback also covers other names");
         }
         Transaction transaction = (Transaction) command;
         return Stream.concat(transaction.compares().stream().map(Compare::name),

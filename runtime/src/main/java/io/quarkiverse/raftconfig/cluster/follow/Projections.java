@@ -15,17 +15,13 @@ import io.quarkiverse.raftconfig.properties.state.Token;
 /** One {@link Projection} for each scope whose holders follow this node. Not thread-safe. */
 final class Projections {
 
-    private final @Nullable TokenAuthority authority;
+    final @Nullable TokenAuthority authority;
     /** By the text of the scope. */
     private final SortedMap<String, Projection> byScope = new TreeMap<>();
 
     /** @param authority null if this node serves no holders */
     Projections(@Nullable TokenAuthority authority) {
         this.authority = authority;
-    }
-
-    boolean servesHolders() {
-        return authority != null;
     }
 
     /** For a new link of a holder; null if this node lacks a key that the holder needs. */

@@ -11,7 +11,7 @@ public record Proof(Kind kind, @Nullable String tokenKey) {
 
     public static final Proof PEER = new Proof(Kind.PEER, null);
     public static final Proof SHARED_TOKEN = new Proof(Kind.SHARED_TOKEN, null);
-    public static final Proof NOTHING = new Proof(Kind.NOTHING, null);
+    public static final Proof PLAIN_TEXT = new Proof(Kind.PLAIN_TEXT, null);
 
     public enum Kind {
         /** The secret or a certificate of the peers. */
@@ -19,7 +19,7 @@ public record Proof(Kind kind, @Nullable String tokenKey) {
         SHARED_TOKEN,
         APPLICATION_TOKEN,
         /** It speaks in plain text. */
-        NOTHING
+        PLAIN_TEXT
     }
 
     public static Proof ofToken(String key) {
@@ -28,6 +28,6 @@ public record Proof(Kind kind, @Nullable String tokenKey) {
 
     /** Whether it can have followers of its own, and report for them. */
     public boolean mayServe() {
-        return kind == Kind.PEER || kind == Kind.NOTHING;
+        return kind == Kind.PEER || kind == Kind.PLAIN_TEXT;
     }
 }

@@ -17,6 +17,10 @@ public sealed interface Question {
      * @param isCopy whether it was sent before: then it may have been made, and other applications are not asked again
      */
     record Write(ClusterId cluster, Bytes command, boolean isCopy) implements Question {
+
+        /** Follows each name in front of the author: the application of a holder, and the node-id of a follower. */
+        public static final char NAME_END = '/';
+
         public Write(ClusterId cluster, Bytes command) {
             this(cluster, command, false);
         }

@@ -36,19 +36,15 @@ public final class Serving {
     private int followersMax;
     private List<String> others = List.of();
 
-    /** For a node that serves no holders of tokens for one application. */
-    public Serving(int followersMax) {
-        this(followersMax, null);
-    }
-
     /** @param tokens null if this node serves no holders of tokens for one application */
     public Serving(int followersMax, @Nullable TokenAuthority tokens) {
         this.followersMax = followersMax;
         this.projections = new Projections(tokens);
     }
 
-    boolean servesHolders() {
-        return projections.servesHolders();
+    /** Null if this node serves no holders. Any thread may call this. */
+    public @Nullable TokenAuthority tokens() {
+        return projections.authority;
     }
 
     /**
@@ -159,15 +155,13 @@ public final class Serving {
 
     /** @param token null unless the follower is a holder */
     private void accept(long now, Feed feed, @Nullable Token token, PublishedState state) {
-        if (!makeRoom(now, feed)) {
-            refer(now, feed, referral(feed));
-            return;
-        }
-        feed.filter = token == null ? null : projections.filterFor(token, state);
-        if (feed.isUndecided()) {
-            refer(now, feed, referral(feed));
-        } else {
+        boolean hasRoom = makeRoom(now, feed);
+        feed.filter = hasRoom && token != null ? projections.filterFor(token, state) : null;
+        boolean lacksKey = token != null && feed.filter == null;
+        if (hasRoom && !lacksKey) {
             census.add(feed);
+        } else {
+            refer(now, feed, referral(feed));
         }
     }
 

@@ -66,7 +66,10 @@ record KeyMemory(TreePMap<Long, RememberedResult> byIndex, TreePMap<RememberedRe
         return found;
     }
 
-    /** As {@link #beginningWith} of {@code later}, if these are that of {@code earlier}. It only looks at what has changed. */
+    /**
+     * Returns {@code later.beginningWith(prefix)}. This must be {@code earlier.beginningWith(prefix)}. It only looks at what
+     * has changed.
+     */
     KeyMemory updated(String prefix, KeyMemory earlier, KeyMemory later) {
         KeyMemory found = withoutOldest(it -> !later.byIndex.containsKey(it.index));
         for (RememberedResult remembered : later.byIndex.tailMap(earlier.newestIndex(), false).values()) {

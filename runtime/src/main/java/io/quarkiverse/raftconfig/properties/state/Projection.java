@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.Revision;
  */
 public final class Projection {
 
-    private static final String REASON_OF_OTHERS = "the history of a member has the reason";
+    private static final String HIDDEN_REASON = "the history of a member has the reason";
 
     private final Scope scope;
     private final Secrets secrets;
@@ -126,7 +126,7 @@ public final class Projection {
         // The reason for which the leader drops a plan may name another application.
         boolean hidesReason = PlanEvent.reasonIn(revision) != null && changes.stream().allMatch(it -> it.after() == null);
         return new Revision(revision.revision(), revision.by(), revision.at(),
-                hidesReason ? PlanEvent.commentFor(REASON_OF_OTHERS) : revision.comment(), changes);
+                hidesReason ? PlanEvent.commentFor(HIDDEN_REASON) : revision.comment(), changes);
     }
 
     private Property current(Property property) {

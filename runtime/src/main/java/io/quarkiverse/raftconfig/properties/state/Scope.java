@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.properties.name.Name;
 public record Scope(String application, List<String> profiles, String issuer) {
 
     /** Follows the application in the idempotency key of a holder. No client can send a key with it. Part of the format. */
-    private static final char APPLICATION_END = '\t';
+    private static final char KEY_PREFIX_END = '\t';
 
     public Scope {
         profiles = profiles.stream().sorted().distinct().toList();
@@ -73,6 +73,6 @@ public record Scope(String application, List<String> profiles, String issuer) {
     }
 
     String keyPrefix() {
-        return application + APPLICATION_END;
+        return application + KEY_PREFIX_END;
     }
 }

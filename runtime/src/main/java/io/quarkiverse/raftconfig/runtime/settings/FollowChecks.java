@@ -113,7 +113,8 @@ record FollowChecks(RaftConfigSettings settings, PeerTls tls, List<String> profi
                     "needs " + key("peer.secret") + ", by which followers recognize this node. Create it with: "
                             + "openssl rand -base64 32");
         } else if (followers.port().isPresent() && !followers.sharedToken() && !tls.hasCredentials()) {
-            problem("followers.shared-token", "is false, so no follower could connect without TLS. Set " + key("peer.secret"));
+            problem("followers.shared-token",
+                    "is false, which requires TLS, but this node has no secret or certificate. Set " + key("peer.secret"));
         }
     }
 

@@ -71,9 +71,9 @@ public final class TlsSettings {
         Optional.ofNullable(files).map(TlsFiles::problem)
                 .ifPresent(problem -> problems.accept("peer.tls-configuration-name", problem));
         return new PeerTls(secret, previous,
-                token.filter(it -> !ApplicationToken.isMeant(it)).map(it -> parsed(it, FollowToken::parse, problems))
+                token.filter(it -> !ApplicationToken.hasPrefix(it)).map(it -> parsed(it, FollowToken::parse, problems))
                         .orElse(null),
-                token.filter(ApplicationToken::isMeant).map(it -> parsed(it, ApplicationToken::parse, problems)).orElse(null),
+                token.filter(ApplicationToken::hasPrefix).map(it -> parsed(it, ApplicationToken::parse, problems)).orElse(null),
                 files,
                 peer.identity() == Identity.NODE,
                 peer.insecure().orElse(insecure && secret == null && name == null && token.isEmpty()),

@@ -24,7 +24,7 @@ class FollowingRulesTest {
     private static final ClusterId OTHER = new ClusterId(1, 2);
     private static final FollowInput NOTHING = new FollowInput.TimePassed();
 
-    private final Serving serving = new Serving(5);
+    private final Serving serving = new Serving(5, null);
     private Following following = started();
     private final ConfigState source = new ConfigState();
     private long now = 1_000;

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.raft.ClusterId;
 class ServingRulesTest {
     private static final ClusterId CLUSTER = new ClusterId(1, 1);
 
-    private final Serving serving = new Serving(2);
+    private final Serving serving = new Serving(2, null);
     private long now = 1_000;
 
     @Test

@@ -62,7 +62,9 @@ class HoldersTest {
             // when somebody writes, and another person approves what needs that
             Kind kind = Kind.values()[i % Kind.values().length];
             Exchange write = write(kind, PREFIXES.get(random.nextInt(PREFIXES.size())), i, installation.revision());
-            if (safeguard == Safeguard.TRIED && !List.of(Kind.LATER, Kind.ROLLBACK, Kind.THROUGH_HOLDER).contains(kind)) {
+            if (safeguard == Safeguard.TRIED && kind == Kind.LATER) {
+                write.query("trial", "none").query("comment", "plan");
+            } else if (safeguard == Safeguard.TRIED && kind != Kind.ROLLBACK && kind != Kind.THROUGH_HOLDER) {
                 write.query("trial", "10s");
             }
             Answer answer = installation.send(kind == Kind.THROUGH_HOLDER ? holder : installation.member(), write);

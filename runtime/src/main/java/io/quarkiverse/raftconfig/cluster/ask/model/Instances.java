@@ -90,7 +90,7 @@ public record Instances(long count, long lowestRevision, Outdated outdated, List
         return withCredentials(Map.of(credential, count));
     }
 
-    /** How many would lose the store without the shared token, as far as that is not ruled out. */
+    /** How many use the shared token, plain text, or unknown credentials. */
     public long withSharedToken() {
         return count - credentials.values().stream().mapToLong(Long::longValue).sum();
     }

@@ -49,7 +49,7 @@ final class FeedServer implements Followers {
 
     private final Loop loop;
     private final Serving serving;
-    private final @Nullable TokenAuthority tokens;
+
     private final BiConsumer<FeedLink, FollowInput.Ask> questions;
     private final Map<Long, FeedLink> links = new ConcurrentSkipListMap<>();
     private final Alarm tick;
@@ -73,13 +73,12 @@ final class FeedServer implements Followers {
     }
 
     /**
-     * @param tokens that of {@code serving}
      * @param questions gets what the followers ask, and the link of the one that asks
      */
-    FeedServer(Loop loop, Serving serving, @Nullable TokenAuthority tokens, BiConsumer<FeedLink, FollowInput.Ask> questions) {
+    FeedServer(Loop loop, Serving serving, BiConsumer<FeedLink, FollowInput.Ask> questions) {
         this.loop = loop;
         this.serving = serving;
-        this.tokens = tokens;
+
         this.questions = questions;
         this.tick = new Alarm(loop, () -> {
             updateBuilds();
@@ -125,7 +124,7 @@ final class FeedServer implements Followers {
         if (key != null) {
             return Proof.ofToken(key);
         }
-        return !link.isEncrypted() ? Proof.NOTHING : link.mayServe() ? Proof.PEER : Proof.SHARED_TOKEN;
+        return !link.isEncrypted() ? Proof.PLAIN_TEXT : link.mayServe() ? Proof.PEER : Proof.SHARED_TOKEN;
     }
 
     private void received(long number, FeedLink link, Proof proof, Frame sent) {
@@ -229,7 +228,7 @@ final class FeedServer implements Followers {
 
     @Override
     public @Nullable TokenAuthority tokens() {
-        return tokens;
+        return serving.tokens();
     }
 
     @Override

@@ -71,8 +71,6 @@ import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
  * reads go to a member. What only members can do is rejected.
  */
 public final class FollowerNode implements Node {
-    /** Stands between the name of a follower and that of its caller, in the history. */
-    public static final char NAME_END = '/';
 
     private static final PublishedState EMPTY = new ConfigState().published();
     private static final Reply.Awaited BEHIND = new Reply.Awaited(1, 1, 0);
@@ -138,7 +136,7 @@ public final class FollowerNode implements Node {
         this.loop = ports.loop();
         this.startedAtMillis = loop.nowMillis();
         this.serving = new Serving(followersMax, tokens);
-        this.server = new FeedServer(loop, serving, tokens, this::forward);
+        this.server = new FeedServer(loop, serving, this::forward);
         this.sources = new Sources(loop, ports.transport(), this::step, this::asked);
         this.log = new FollowerLog(self.value(), sources);
         this.questions = new Questions(loop, this::step);
@@ -391,7 +389,7 @@ public final class FollowerNode implements Node {
         } else if (now == null) {
             return failed(RequestFailure.NO_LEADER, "this follower has not reached a member yet");
         }
-        Command named = write.named(unaffiliated.nodeId().value() + NAME_END + write.by());
+        Command named = write.named(unaffiliated.nodeId().value() + Question.Write.NAME_END + write.by());
         Question question = new Question.Write(now.cluster(), Bytes.wrap(CommandCodec.encode(named)));
         return ports.times().write(span -> questions.ask(question, timeoutMillis, Reply.Written.class).thenApply(written -> {
             verdicts.accept(written.verdicts());

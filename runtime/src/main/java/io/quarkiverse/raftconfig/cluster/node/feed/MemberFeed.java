@@ -67,7 +67,7 @@ public final class MemberFeed {
         this.followersMax = followersMax;
         this.limit = followersMax;
         this.serving = new Serving(followersMax, tokens);
-        this.server = new FeedServer(loop, serving, tokens, this::asked);
+        this.server = new FeedServer(loop, serving, this::asked);
         this.tick = new Alarm(loop, this::publish);
     }
 

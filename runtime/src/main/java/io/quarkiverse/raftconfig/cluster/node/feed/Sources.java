@@ -29,7 +29,7 @@ final class Sources {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".node.feed.Sources");
 
     static final String WITHDRAWN = "the store does not know the token in quarkus.raft-config.follow-token. It was withdrawn, or was "
-            + "created after the backup that the store has now. Create a new one with POST /applications/{application}/tokens";
+            + "created after the backup from which the store was restored. Create a new one with POST /applications/{application}/tokens";
 
     /** See {@link FollowerNode#firstAnswer}. */
     final CompletableFuture<Void> firstAnswer = new CompletableFuture<>();

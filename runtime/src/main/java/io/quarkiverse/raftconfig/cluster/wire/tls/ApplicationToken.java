@@ -90,7 +90,7 @@ public final class ApplicationToken {
     }
 
     /** Whether {@code text} is meant to be such a token, and not the shared one. */
-    public static boolean isMeant(String text) {
+    public static boolean hasPrefix(String text) {
         return text.strip().startsWith(PREFIX);
     }
 

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** The tokens that are made from {@code peer.secret}. */
-final class SecretTokens implements TokenAuthority {
+final class SecretTokenAuthority implements TokenAuthority {
 
     private final String nodeId;
     private final List<String> secrets;
@@ -27,16 +27,16 @@ final class SecretTokens implements TokenAuthority {
     private final Set<String> loggedApplications = ConcurrentHashMap.newKeySet();
 
     /** @param secrets {@code peer.secret}, and then the previous one, if it is set */
-    SecretTokens(String nodeId, List<String> secrets, Encryption encryption) {
+    SecretTokenAuthority(String nodeId, List<String> secrets, Encryption encryption) {
         this.nodeId = nodeId;
         this.secrets = secrets;
         this.encryption = encryption;
     }
 
     /** Null without {@code peer.secret}. */
-    static @Nullable SecretTokens of(NodeId self, PeerTls tls, Encryption encryption) {
+    static @Nullable SecretTokenAuthority of(NodeId self, PeerTls tls, Encryption encryption) {
         return tls.secret() == null ? null
-                : new SecretTokens(self.value(),
+                : new SecretTokenAuthority(self.value(),
                         Stream.concat(Stream.of(tls.secret()), Stream.ofNullable(tls.previousSecret())).toList(), encryption);
     }
 
