@@ -21,6 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.logging.Level;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
@@ -63,6 +66,8 @@ import io.quarkiverse.raftconfig.writes.Tokens;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.TestWrites;
+import io.quarkiverse.raftconfig.writes.client.Watch;
+import io.quarkiverse.raftconfig.writes.client.WatchStart;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.PropertiesConfigSource;
@@ -133,6 +138,26 @@ class ApplicationTokensTest {
         for (String name : List.of("%billing.a", "shared")) {
             assertThatThrownBy(() -> write(holder, name, "2")).isInstanceOf(Refused.class)
                     .hasMessageContaining("only allows names that begin with %orders.");
+        }
+    }
+
+    @Test
+    void aWatchOfAHolderSkipsTheRevisionsOfOthers() {
+        // given
+        ConfigClient store = client(startStore(Map.of()));
+        ConfigClient holder = client(follow(port, token(store, "orders").text(), Map.of()));
+        long from = holder.state().revision();
+
+        // when its application and another one write in turns
+        List.of("%billing.a", "%orders.a", "%billing.b", "%billing.c", "shared", "%billing.d")
+                .forEach(name -> write(store, name, "1"));
+
+        // then a watch has the gaps, no reset, and ends at the revision of the store
+        try (Watch watch = holder.open(WatchStart.after(from, "", ReadOptions.LINEARIZABLE.withTimeout(TIMEOUT)))) {
+            watch.begin().join();
+            assertThat(Stream.generate(watch::next).takeWhile(Objects::nonNull))
+                    .map(it -> ((WatchEvent.Change) it).revision().revision()).containsExactly(from + 2, from + 5);
+            assertThat(watch.revision()).isEqualTo(from + 6);
         }
     }
 
