@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -12,7 +11,6 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -94,11 +92,7 @@ final class HolderFilter {
     private Bytes triedChanges(Bytes encoded, long revision) {
         Transaction all = (Transaction) CommandCodec.decode(encoded.toArray());
         List<Change> changes = all.changes().stream().filter(it -> scope.covers(it.name()))
-                .map(it -> it.value() == null ? it
-                        : new Change(it.name(), projection.forHolders(
-                                new Property(it.name(), it.value(), revision + 1, 1, 1, "", Instant.EPOCH, null)).value(),
-                                it.expectation()))
-                .toList();
+                .map(it -> projection.forHolders(it, revision + 1)).toList();
         return Bytes.wrap(CommandCodec.encode(new Transaction("", null, null, changes)));
     }
 

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.properties.state;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -136,8 +137,17 @@ public final class Projection {
         return forHolders(property);
     }
 
+    /** A change that is tried, with the value that the holders would get if it became {@code revision}. */
+    public Transaction.Change forHolders(Transaction.Change change, long revision) {
+        if (change.value() == null) {
+            return change;
+        }
+        Property tried = new Property(change.name(), change.value(), revision, 1, 1, "", Instant.EPOCH, null);
+        return new Transaction.Change(change.name(), forHolders(tried).value(), change.expectation());
+    }
+
     /** The same property with a value that the holders can decrypt. It is unchanged if this node lacks its key. */
-    public Property forHolders(Property property) {
+    private Property forHolders(Property property) {
         String value = EncryptedValue.isEncrypted(property.value()) ? secrets.valueOf(property) : null;
         return value == null ? property
                 : new Property(property.name(), value, property.revision(), property.createdRevision(), property.version(),

@@ -85,7 +85,7 @@ class FollowChecksTest {
             "follow          | ${NO_SUCH}    | peer.secret       | SECRET    | refers to an environment variable that is not set",
             "follow-token    | TOKEN         |                   |           | is set without quarkus.raft-config.follow.",
             "follow-token    | CUT           | follow            | a:7421    | was changed or cut off when it was copied. Copy all of it",
-            "follow-token    | SECRET        | follow            | a:7421    | does not begin with raftfollow_",
+            "follow-token    | SECRET        | follow            | a:7421    | does not begin with raftapp_ or raftfollow_",
             "follow-token    | TOKEN         | peer.secret       | SECRET    | which allows more. Remove one of them",
             "followers.port  | 7421          |                   |           | needs quarkus.raft-config.peer.secret",
             "followers.port  | 7420          | peer.secret       | SECRET    | is the same as quarkus.raft-config.peer.port",
