@@ -1485,7 +1485,8 @@ paths:
         '507': {$ref: '#/components/responses/RaftConfigStoreFull'}
       x-codeSamples:
         - lang: Shell
-          source: curl -X POST "$API/applications/orders/tokens"
+          source: |-
+            curl -X POST -H 'Content-Type: application/json' -d '{"profiles": ["prod"]}' "$API/applications/orders/tokens"
     get:
       tags: ["Raft Config: tokens"]
       operationId: raftConfigTokens
