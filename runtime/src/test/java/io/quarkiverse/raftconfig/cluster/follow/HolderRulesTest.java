@@ -239,8 +239,10 @@ class HolderRulesTest {
         receive(announcement(OWN));
         receive(Frame.Census.of(OWN, Instances.of(1, 1).using("the token of billing")));
 
-        assertThat(serving.census().instances().builds().get(OWN).credentials()).isEqualTo(Map.of(Token.idOf(KEY), 1L));
-        assertThat(serving.census().caveats().get(OWN).keys()).containsExactlyElementsOf(encryption.keyIds());
+        assertThat(serving.census().instances().builds()).extractingByKey(OWN).extracting(Instances::credentials)
+                .isEqualTo(Map.of(Token.idOf(KEY), 1L));
+        assertThat(serving.census().caveats()).hasEntrySatisfying(OWN,
+                it -> assertThat(it.keys()).containsExactlyElementsOf(encryption.keyIds()));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,8 +18,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-
-import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
 
 /**
  * A rolling update from a version that has only the shared token, such as da901edd, in the order that {@code docs/upgrades.md}
@@ -105,9 +104,11 @@ class ReleasedTokensIT {
         return follower;
     }
 
-    private Replica withSharedToken(String application, Path app, Replica source) {
+    private Replica withSharedToken(String application, Path app, Replica source) throws IOException {
         Replica follower = follower(application, app, source);
-        follower.set(TOKEN, FollowToken.of(follower.setting(SETTING + "peer.secret")).text());
+        ProcessBuilder tool = new ProcessBuilder("java", "-jar", ThreeReplicas.jar().toString(), "raft-config-tool", "token");
+        tool.environment().put("QUARKUS_RAFT_CONFIG_PEER_SECRET", follower.setting(SETTING + "peer.secret"));
+        follower.set(TOKEN, new String(tool.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
         follower.unset(SETTING + "peer.secret");
         return follower;
     }

@@ -55,7 +55,7 @@ class HoldersTest {
         Installation installation = new Installation(safeguard);
         installation.startBilling();
         WiredNode holder = start(installation);
-        Random random = new Random(safeguard.ordinal());
+        Random random = new Random(safeguard.name().hashCode());
         Set<Kind> made = EnumSet.noneOf(Kind.class);
 
         for (int i = 0; i < 8 * Kind.values().length; i++) {
@@ -178,6 +178,18 @@ class HoldersTest {
                 new Exchange("POST", "restore").body("application/octet-stream", backup));
 
         assertThat(restored.at("/tokens/0/id")).isEqualTo(token.get("id"));
+    }
+
+    @Test
+    void aNameIsEitherAnApplicationOrAProfileOfOthers() {
+        Installation installation = new Installation(Safeguard.DIRECT);
+        WiredNode leader = installation.leader();
+        installation.json(leader, post("applications/orders/tokens", "{\"profiles\": [\"prod\", \"eu\"]}"));
+
+        assertThat(installation.send(leader, post("applications/billing/tokens", "{\"profiles\": [\"orders\"]}")).toString())
+                .contains("400", "orders, which is another application");
+        assertThat(installation.send(leader, post("applications/eu/tokens", "{}")).toString())
+                .contains("400", "is a profile of the token");
     }
 
     @Test

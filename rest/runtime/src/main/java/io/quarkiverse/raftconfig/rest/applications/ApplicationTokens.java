@@ -53,6 +53,12 @@ public record ApplicationTokens(Node node, ConfigClient client) {
         profiles.stream().filter(profile -> !profile.equals(application) && isApplication(profile))
                 .forEach(profile -> call.checks().addViolation("profiles", "must not have " + profile
                         + ", which is another application. The token would read its properties and secrets"));
+        client.state().tokens().stream()
+                .filter(it -> !it.scope().application().equals(application) && it.scope().profiles().contains(application))
+                .findFirst()
+                .ifPresent(it -> call.checks().addViolation("application", "is a profile of the token " + it.id() + " of "
+                        + it.scope().application()
+                        + ", which would read its properties and secrets. Choose another name, or withdraw that token"));
         String comment = call.checks().comment(body);
         if (comment != null && !PropertyValue.isUnicode(comment)) {
             call.checks().addViolation("comment", "must be Unicode text");

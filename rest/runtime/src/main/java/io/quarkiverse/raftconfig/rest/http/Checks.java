@@ -124,8 +124,8 @@ public final class Checks {
         }
     }
 
-    /** Text from the client in a form for responses and logs: shortened, and without control characters. */
+    /** Text from the client in a form for responses and logs: shortened, and without control characters and tokens. */
     public static String printable(@Nullable String text) {
-        return text == null ? "" : PropertyName.printable(text);
+        return text == null ? "" : PropertyName.printable(text.replaceAll("(raftapp_|raftfollow_)[\\w-]+", "$1..."));
     }
 }

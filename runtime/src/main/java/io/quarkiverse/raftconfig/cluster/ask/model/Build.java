@@ -69,7 +69,7 @@ public record Build(String application, String schema, List<String> profiles) im
 
     /** Whether it has {@code profile}. If its profiles are unknown, its name counts as one. */
     public boolean has(String profile) {
-        return profiles.isEmpty() || isUnknown() ? application.equals(profile) : profiles.contains(profile);
+        return (profiles.isEmpty() || isUnknown()) ? application.equals(profile) : profiles.contains(profile);
     }
 
     @Override

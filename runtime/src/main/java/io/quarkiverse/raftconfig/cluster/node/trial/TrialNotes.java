@@ -83,7 +83,7 @@ final class TrialNotes {
             }
             return;
         }
-        String why = details.result().isEmpty() ? "the log of node " + details.through() + " has the reason" : details.result();
+        String why = details.result().isEmpty() ? "see the log of node " + details.through() : details.result();
         if (details.proposal() > 0) {
             failures.put(details.proposal(), new ConductedTrial.Failure(Instant.now(), why));
             failures.keySet().removeIf(it -> failures.size() > FAILURES_MAX);
