@@ -748,7 +748,7 @@
                 <released.commit>8b28725</released.commit>
                 <test>none</test>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>ReleasedVersionIT,ReleasedFollowersIT</it.test>
+                <it.test>ReleasedVersionIT,ReleasedFollowersIT,ReleasedTokensIT</it.test>
                 <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
             </properties>
         </profile>

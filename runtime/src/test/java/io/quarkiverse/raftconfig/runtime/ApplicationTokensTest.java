@@ -304,6 +304,8 @@ class ApplicationTokensTest {
         await().atMost(ONE_MINUTE).pollInSameThread().untilAsserted(
                 () -> assertThatThrownBy(() -> follow(port, FollowToken.of(SECRET).text(), Map.of("startup.timeout", "1s")))
                         .hasMessageContaining("followers.shared-token=false"));
+        await().atMost(ONE_MINUTE).until(() -> log.messages().stream()
+                .anyMatch(it -> it.contains("RAFTCFG03052") && it.contains("followers.shared-token=false")));
         assertThatThrownBy(() -> start(Map.of("node-id", "plain", "follow", "127.0.0.1:" + port, "peer.insecure", "true",
                 "startup.timeout", "1s"))).hasMessageContaining("startup.timeout");
     }

@@ -30,7 +30,6 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFailure;
  */
 final class FeedDial {
     private static final int CONNECT_MILLIS_MAX = 3000;
-    /** Completes advice that was written for peers. */
     private static final String SECRET = "peer.secret";
     private static final String TOKENS = ". A follow token must be made from the secret of those nodes. With "
             + "quarkus.raft-config.followers.shared-token=false, they only accept tokens for one application";
@@ -132,7 +131,7 @@ final class FeedDial {
             }
             String ofTls = TlsFailure.words(cause);
             if (ofTls != null && ofTls.contains(SECRET)) {
-                rejection = ofTls.equals(TlsFailure.IN_PLAIN_TEXT) ? WITHOUT_TLS : ofTls + TOKENS;
+                rejection = ofTls.equals(TlsFailure.IN_PLAIN_TEXT) ? WITHOUT_TLS : withAdviceOnTokens(ofTls);
                 FeedDial.this.failed(rejection);
             } else if (ofTls != null) {
                 // Such as an expired certificate of the member: that is an outage of the store.
@@ -149,5 +148,10 @@ final class FeedDial {
                 deadline.cancel();
             }
         }
+    }
+
+    /** Completes advice that was written for peers. */
+    static String withAdviceOnTokens(String problem) {
+        return problem.contains(SECRET) ? problem + TOKENS : problem;
     }
 }

@@ -44,7 +44,8 @@ final class PeerPort {
     CompletionStage<Integer> open() {
         WireSettings settings = session.settings;
         Guard guard = new Guard(session.loop, settings.strangersMax(), settings.handshakeMillisMax(), session.tls,
-                new UnidentifiedConnectionLog(session.self.node(), "peer port", "peer.port"), session.peers::isHost);
+                new UnidentifiedConnectionLog(session.self.node(), "peer port", "peer.port", problem -> problem),
+                session.peers::isHost);
         GuardedServer listening = new GuardedServer(session.loop, HttpOptions.server(settings), guard);
         server = listening;
         return listening.listen(this::arrived, this::requested).map(HttpServer::actualPort).recover(failure -> {

@@ -64,7 +64,8 @@ public final class TcpFeedTransport implements FeedTransport {
         this.tls = Tls.of(security, TcpFeedLink.PROTOCOL);
         // Followers come from anywhere.
         this.guard = new Guard(loop, settings.strangersMax(), settings.handshakeMillisMax(), tls,
-                new UnidentifiedConnectionLog(self, "followers' port", "followers.port"), host -> false);
+                new UnidentifiedConnectionLog(self, "followers' port", "followers.port", FeedDial::withAdviceOnTokens),
+                host -> false);
         this.resolver = resolver;
         this.channels = new DefaultChannelGroup(loop.netty(), true);
     }

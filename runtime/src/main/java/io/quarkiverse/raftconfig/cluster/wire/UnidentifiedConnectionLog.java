@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cluster.wire;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -21,6 +22,7 @@ final class UnidentifiedConnectionLog {
     private final String self;
     private final String port;
     private final String setting;
+    private final UnaryOperator<String> withAdvice;
     private final Set<String> loggedRejections = new HashSet<>();
     private long windowEndsAtMillis = Long.MIN_VALUE;
     private long nextOverloadLogAtMillis = Long.MIN_VALUE;
@@ -29,11 +31,13 @@ final class UnidentifiedConnectionLog {
     /**
      * @param port the name of the port in log messages
      * @param setting its setting, below {@code quarkus.raft-config}
+     * @param withAdvice completes the reason of a rejection for this port
      */
-    UnidentifiedConnectionLog(NodeId self, String port, String setting) {
+    UnidentifiedConnectionLog(NodeId self, String port, String setting, UnaryOperator<String> withAdvice) {
         this.self = self.value();
         this.port = port;
         this.setting = setting;
+        this.withAdvice = withAdvice;
     }
 
     /** The other end could not prove that it may connect. */
@@ -43,7 +47,7 @@ final class UnidentifiedConnectionLog {
             loggedRejections.clear();
         }
         if (loggedRejections.size() < REJECTIONS_LOGGED_MAX && loggedRejections.add(host + " " + problem)) {
-            RaftConfigLog.LOG.strangerNotTrusted(self, host, port, problem);
+            RaftConfigLog.LOG.strangerNotTrusted(self, host, port, withAdvice.apply(problem));
         }
     }
 
