@@ -21,6 +21,9 @@ public interface NodeHealth {
     /** Whether the node has had the current values since its start or, as a follower, has waited for them in vain. */
     boolean hasSettled();
 
+    /** Whether this is a follower whose address or credentials have turned out to be wrong, or whose token was withdrawn. */
+    boolean isRejected();
+
     /** Which replicated values the application gets: {@code all}, {@code none}, or those of a revision. */
     String startupValues();
 

@@ -31,7 +31,9 @@ record Reasons(NodeHealth health, NodeStatus status) {
         } else if (status.isFollower()) {
             return status.caughtUp() ? null
                     : "no member has confirmed the values for " + TimeUnit.MILLISECONDS.toSeconds(health.ageMillis())
-                            + " s; the application has the last known values";
+                            + " s"
+                            + (health.isRejected() ? ", because its address, token or secret is rejected (see the log)" : "")
+                            + "; the application has the last known values";
         } else if (status.leader() == null) {
             return "no leader is known; the application has the last known values";
         }

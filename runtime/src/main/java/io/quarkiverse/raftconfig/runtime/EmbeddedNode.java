@@ -220,6 +220,11 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
     }
 
     @Override
+    public boolean isRejected() {
+        return node instanceof FollowerNode follower && follower.isRejected();
+    }
+
+    @Override
     public boolean hasSettled() {
         if (node instanceof FollowerNode follower && follower.hasWaitedEnough()) {
             settled = true;

@@ -188,6 +188,7 @@ class ApplicationTokensTest {
         await().atMost(ONE_MINUTE).until(() -> log.messages().stream().anyMatch(it -> it.contains("RAFTCFG01249")));
         assertThat(value(running, "%orders.a")).isEqualTo("before");
         assertThat(running.hasSettled()).isTrue();
+        assertThat(running.isRejected()).isTrue();
 
         // and no other starts, whatever it would do in an outage
         Map<String, String> withOneDown = new HashMap<>(keeping());
@@ -337,7 +338,7 @@ class ApplicationTokensTest {
                 .withProfile("prod,eu").withSources(new PropertiesConfigSource(Map.of("quarkus.raft-config.node-id", "follower",
                         "quarkus.raft-config.follow", "127.0.0.1:" + port, "quarkus.raft-config.follow-token", token), "file",
                         250)))
-                .build()).hasMessageContaining("covers the profiles prod, but the application also runs with eu");
+                .build()).hasMessageContaining("covers the profiles prod, but not eu");
         assertThatThrownBy(() -> follow(port, token.substring(0, 300), Map.of())).hasMessageContaining("cut off");
     }
 

@@ -77,9 +77,10 @@ record FollowChecks(RaftConfigSettings settings, PeerTls tls, List<String> profi
         List<String> missing = profiles.stream().filter(profile -> !scope.has(profile)).toList();
         if (!missing.isEmpty()) {
             problem("follow-token",
-                    "covers the profiles " + String.join(", ", scope.profiles()) + ", but the application also runs with "
-                            + PropertyName.shortened(missing, profile -> profile)
-                            + ". Create a token that has all active profiles in \"profiles\"");
+                    "covers the profiles " + String.join(", ", scope.profiles()) + ", but not "
+                            + PropertyName.shortened(missing, profile -> profile) + ". Create a token with POST /applications/"
+                            + scope.application()
+                            + "/tokens, and list all active profiles in its JSON body: {\"profiles\": [...]}");
         }
     }
 

@@ -133,6 +133,7 @@ class StoreIT {
             soon().untilAsserted(() -> assertThat(orders.log()).content().containsPattern("ERROR .*RAFTCFG01249"));
             assertThat(Api.injectedBanner(orders)).isEqualTo("Restored");
             assertThat(orders.get("/q/health/ready").status()).isEqualTo(200);
+            soon().untilAsserted(() -> assertThat(orders.get("/q/health/group/raft-config").body()).contains("is rejected"));
             orders.stop();
             assertThat(Files.readString(orders.dataDirectory().resolve("followed"), StandardCharsets.ISO_8859_1))
                     .contains("%orders.").doesNotContain("billing", "Restored");
