@@ -127,11 +127,11 @@ class KubernetesStoreIT {
 
     @Test
     void noRequestFailsWhileServicesMoveFromTheSharedTokenToTheirOwn() throws IOException {
-        // given two services in one namespace, which have the shared token, under requests
+        // given two services in one namespace, whose three pods have the shared token, under requests
         shell("k8s/store/secrets warehouse");
         deployWithPause("orders");
         deployWithPause("billing");
-        awaitSharedToken(2);
+        awaitSharedToken(3);
         try (ServiceReads orders = reads("warehouse", "orders"); ServiceReads billing = reads("warehouse", "billing")) {
             // when each gets a token of its own
             String move = StorePage.blocks("Replace a token").get(0).replace("shop", "warehouse");
@@ -209,7 +209,7 @@ class KubernetesStoreIT {
     /** Waits until the Service has a pod. */
     private static String bankOf(String namespace, String service) {
         return shell(
-                "curl -sf --max-time 30 --retry 200 --retry-delay 1 --retry-connrefused http://" + address(namespace, service)
+                "curl -sf --max-time 30 --retry 200 --retry-delay 1 --retry-all-errors http://" + address(namespace, service)
                         + "/payments");
     }
 
