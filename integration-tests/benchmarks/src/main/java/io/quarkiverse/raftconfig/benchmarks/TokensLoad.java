@@ -135,6 +135,8 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
             for (int i = 0; i < INSTANCES; i++) {
                 instances.add(followers.start(number * INSTANCES + i, false, token));
             }
+            // One thread makes all handshakes here. With many at once, each of them would time out.
+            instances.forEach(it -> it.firstState().toCompletableFuture().join());
             instances.forEach(it -> it.runs(new ApplicationsLoad.Accepting(new Build(name, "build", List.of(name, "prod")))));
         }
         Awaitility.await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(2))
