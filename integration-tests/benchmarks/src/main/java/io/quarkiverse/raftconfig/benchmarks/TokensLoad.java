@@ -46,7 +46,9 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
     private static final int INSTANCES = 5;
     private static final int NEW_NAMES_PER_SECOND = 10;
     private static final int WRITES_PER_SECOND = 20;
-    private static final Duration WARM_UP = Duration.ofSeconds(60);
+    /** With a few thousand, the JIT compilers still use a quarter of two cores. These also fill the history. */
+    private static final int WARM_UP_WRITES = 20_000;
+    private static final int WARM_UP_WRITERS = 10;
     private static final Duration MEASURED = Duration.ofSeconds(30);
     private static final String API = "/raft-config/v1/";
     private static final String PASSWORD = "of-admin";
@@ -103,13 +105,15 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
                     shown::add);
             try {
                 follow(store, followers);
+                warmUp(http);
+                shown.clear();
                 AtomicInteger turn = new AtomicInteger();
                 try (PacedWrites writes = PacedWrites.start(WRITES_PER_SECOND, 3, (writer, name, value) -> {
                     long sent = Shown.nowMicros();
                     return http.write(writer, "%25" + nameOf(turn.incrementAndGet() % applications) + ".load.0", value)
                             .thenAccept(body -> sentAtMicros.put(((Buffer) body).toJsonObject().getLong("revision"), sent));
                 })) {
-                    Load.pause(WARM_UP);
+                    Load.pause(MEASURED);
                     long from = Shown.nowMicros();
                     Load.pause(MEASURED.plusSeconds(5));
                     printArrivals(shown, sentAtMicros, from);
@@ -123,6 +127,15 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
             } finally {
                 followers.stop();
             }
+        }
+    }
+
+    private void warmUp(HttpLoad http) {
+        for (int first = 0; first < WARM_UP_WRITES; first += WARM_UP_WRITERS) {
+            IntStream.range(first, first + WARM_UP_WRITERS)
+                    .mapToObj(
+                            it -> http.write(it % WARM_UP_WRITERS, "%25" + nameOf(it % applications) + ".load.0", "warm " + it))
+                    .toList().forEach(write -> write.toCompletableFuture().join());
         }
     }
 
