@@ -183,7 +183,7 @@ class ArchitectureTest {
                 "properties.secrets");
         arrows.put(".rest.properties", properties);
         arrows.put(".rest.imports", and(properties, "rest.properties", "rest.files"));
-        arrows.put(".rest.applications", with(and(properties, "rest.properties", "rest.cluster"), MICROPROFILE_CONFIG));
+        arrows.put(".rest.applications", and(properties, "rest.properties", "rest.cluster", "raft.codec"));
         arrows.put(".rest",
                 with(and(properties, "rest.properties", "rest.imports", "rest.applications", "rest.files", "rest.stream",
                         "rest.spring", "rest.cluster", "rest.generation"),

@@ -146,7 +146,7 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
 
     private InquiryChecks checksOf(Inquiry inquiry) {
         return new InquiryChecks(inquiry, Arc.container().instance(LocalChecks.class).get(), usages(),
-                configPhase.profiles(), hasName());
+                configPhase.profiles(), hasName(), sourcePhase().embedded().settings().mapping().console().otherValues());
     }
 
     /** What live beans and settings need. */

@@ -71,6 +71,10 @@ public final class RaftConfigHolder {
         return Optional.of(running().settings().mapping().startup().values()).filter(values -> !StartupValues.areAll(values));
     }
 
+    public static RaftConfigSettings.Followers followers() {
+        return running().settings().mapping().followers();
+    }
+
     public static RaftConfigSettings.Console console() {
         return running().settings().mapping().console();
     }
@@ -78,7 +82,8 @@ public final class RaftConfigHolder {
     /** Whether one of the settings {@code rights.*} differs from its default. */
     public static boolean rightsAreSet() {
         RaftConfigSettings.Rights rights = rights();
-        return !rights.prefixes().isEmpty() || rights.approve().isPresent()
+        return rights.applications().read().isPresent() || rights.applications().write().isPresent()
+                || rights.applications().own().isPresent() || !rights.prefixes().isEmpty() || rights.approve().isPresent()
                 || !rights.read().equals(List.of("raft-config-read"))
                 || !rights.write().equals(List.of("raft-config-write")) || !rights.admin().equals(List.of("raft-config-admin"));
     }

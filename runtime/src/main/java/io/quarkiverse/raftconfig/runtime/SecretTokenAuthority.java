@@ -41,8 +41,8 @@ final class SecretTokenAuthority implements TokenAuthority {
     }
 
     @Override
-    public Issued issue(String application, List<String> profiles) {
-        ApplicationToken token = ApplicationToken.issue(secrets.get(0), application, profiles);
+    public Issued issue(String application, List<String> profiles, boolean readsSharedSecrets) {
+        ApplicationToken token = ApplicationToken.issue(secrets.get(0), application, profiles, readsSharedSecrets);
         return new Issued(token.text(), token.key(), token.scope());
     }
 

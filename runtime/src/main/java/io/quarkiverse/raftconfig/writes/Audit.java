@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.smallrye.mutiny.Uni;
 
@@ -46,7 +47,9 @@ public final class Audit {
         } else if (outcome instanceof Outcome.Applied applied && !applied.repeated()) {
             List<Outcome.Result> changes = applied.results().stream().filter(it -> it.property() != null || it.existed())
                     .toList();
-            if (!changes.isEmpty()) {
+            if (write.kind() == Write.Kind.RETIRE && !write.is(Write.Option.PROPOSED)) {
+                AUDIT.wrote(who(write.transaction().by()), what(write), applied.revision());
+            } else if (!changes.isEmpty()) {
                 AUDIT.wrote(who(write.transaction().by()),
                         PropertyName.shortened(changes, it -> what(it.name(), it.property() == null)),
                         applied.revision());
@@ -96,7 +99,9 @@ public final class Audit {
     }
 
     private static String what(Write write) {
-        if (write.target() instanceof Target.EarlierRevision to) {
+        if (write.target() instanceof Target.WholeApplication application) {
+            return "retire the application " + application.name();
+        } else if (write.target() instanceof Target.EarlierRevision to) {
             return "roll back " + (to.prefix().isEmpty() ? "all properties" : PropertyName.printable(to.prefix()) + "*")
                     + " to revision " + to.revision();
         }
@@ -108,7 +113,9 @@ public final class Audit {
     }
 
     private static String what(String name, boolean isRemoved) {
-        if (Proposal.isStored(name)) {
+        if (Token.isStored(name)) {
+            return "withdraw the token " + Token.idIn(name);
+        } else if (Proposal.isStored(name)) {
             return (isRemoved ? "end the proposal for " : "propose a change of ")
                     + Plans.nameOf(Proposal.nameOf(name));
         }

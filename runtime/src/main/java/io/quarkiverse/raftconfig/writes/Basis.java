@@ -1,15 +1,25 @@
 package io.quarkiverse.raftconfig.writes;
 
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /**
@@ -37,6 +47,36 @@ record Basis(PublishedState stored, Encryption encryption, Clocks now) {
     Expectation unchanged(String name) {
         Property present = stored.find(name);
         return present == null ? Expectation.absent() : Expectation.revision(present.revision());
+    }
+
+    /** True for the names whose values are secret in {@code write}, with their plans and proposals. */
+    Predicate<String> secretsIn(Write write) {
+        return markedIn(write).or(encryption.names()::isSecret);
+    }
+
+    /**
+     * The part of {@link #secretsIn} that does not depend on the name: the write says so, the stored value is encrypted, or the
+     * new
+     * one comes from the store and is.
+     */
+    Predicate<String> markedIn(Write write) {
+        Stream<String> said = !write.is(Write.Option.SECRET) ? Stream.empty()
+                : write.changes().filter(it -> it.value() != null).map(Change::name);
+        Stream<String> taken = takenBy(write).filter(it -> EncryptedValue.isEncrypted(it.value()))
+                .map(it -> InternalNames.propertyOf(it.name()));
+        Set<String> marked = Stream.concat(said, taken).collect(Collectors.toSet());
+        return stored.encryptedNames().or(name -> marked.contains(InternalNames.propertyOf(name)));
+    }
+
+    /** The stored properties from which {@code write} takes its values. */
+    private Stream<Property> takenBy(Write write) {
+        if (write.target() instanceof Target.EarlierRevision to) {
+            return stored.back(to.revision(), to.prefix(), Clocks.NOTHING_IS_OVER).stream().map(PropertyChange::after)
+                    .filter(Objects::nonNull);
+        }
+        return write.target() instanceof Target.OpenProposal open
+                ? stored.properties().values().stream().filter(it -> it.revision() == open.revision())
+                : Stream.empty();
     }
 
     Basis asOf(long revision) {

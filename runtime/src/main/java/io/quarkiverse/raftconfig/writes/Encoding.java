@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.writes;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
@@ -38,6 +39,10 @@ record Encoding(Node node, Encryption encryption) {
 
     /** The command that stores {@code write} as a proposal. It does not depend on the state. */
     static Transaction ofProposal(Write write) {
+        if (write.kind() == Write.Kind.RETIRE) {
+            return Proposal.retiring(write.transaction()
+                    .with(Stream.concat(write.changes(), write.internalOfProperties()).toList(), List.of()));
+        }
         TrialBeforeWrite trial = write.trial();
         long millis = trial == null ? 0 : trial.duration().toMillis();
         String lasts = trial == null ? null : millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
@@ -82,8 +87,9 @@ record Encoding(Node node, Encryption encryption) {
      * The same, but its durations begin now if it has secrets to encrypt. The state would rename their plans, and members of
      * earlier versions could not decrypt them then (ADR 0094).
      */
-    Transaction withBegunDurations(Transaction command) {
-        if (!encryption.isOn() || !Plans.areMadeBy(command) || !encryption.concerns(command) || !node.knowsLogTime()) {
+    Transaction withBegunDurations(Transaction command, Predicate<String> isSecret) {
+        if (!encryption.isOn() || !Plans.areMadeBy(command) || !Encryption.hasSecret(command, isSecret)
+                || !node.knowsLogTime()) {
             return command;
         }
         return Plans.begun(command, node.clocks());

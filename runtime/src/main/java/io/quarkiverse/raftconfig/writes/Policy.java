@@ -5,6 +5,7 @@ import static io.quarkiverse.raftconfig.writes.Rule.CHECKED;
 import static io.quarkiverse.raftconfig.writes.Rule.CONDITIONS;
 import static io.quarkiverse.raftconfig.writes.Rule.DRIFT;
 import static io.quarkiverse.raftconfig.writes.Rule.IF_MATCH;
+import static io.quarkiverse.raftconfig.writes.Rule.KEY;
 import static io.quarkiverse.raftconfig.writes.Rule.KNOWN_NAMES;
 import static io.quarkiverse.raftconfig.writes.Rule.NAMES;
 import static io.quarkiverse.raftconfig.writes.Rule.NEW_VALUES;
@@ -36,7 +37,7 @@ final class Policy {
     /** Whatever the kind: to a member, a rollback that was sent as a transaction looks like any other. */
     private static final List<Rule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, CHECKED);
     /** The application's own code may write what people may not. */
-    private static final Set<Rule> ONLY_OVER_HTTP = EnumSet.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS,
+    private static final Set<Rule> ONLY_OVER_HTTP = EnumSet.of(KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS,
             DRIFT, REMOVALS, KNOWN_NAMES, USED_NAMES);
 
     private Policy() {
@@ -52,19 +53,19 @@ final class Policy {
 
     private static List<Rule> of(Write.Kind kind) {
         return switch (kind) {
-            case CHANGE -> List.of(TIMES, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
+            case CHANGE -> List.of(TIMES, KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
                     CONDITIONS, PLANNABLE, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, READABLE_SECRETS, CHECKED, TRIABLE);
             case IMPORT -> List.of(REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, IF_MATCH, PROPOSABLE, SIZE, NEW_VALUES, CONDITIONS,
                     DRIFT, REMOVALS, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED);
             case APPROVAL -> List.of(TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, OTHER_APPLICATIONS, READABLE_SECRETS, CHECKED);
             case BEGIN -> List.of(SIZE, NEW_VALUES, NEXT_START, OTHER_APPLICATIONS);
             // Going back needs no mapping that has the name.
-            case UNDO -> List.of(IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, NEXT_START,
+            case UNDO -> List.of(KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, NEXT_START,
                     OTHER_APPLICATIONS, READABLE_SECRETS, CHECKED, TRIABLE);
             case ROLLBACK ->
                 List.of(SIZE, TYPES, IF_MATCH, RIGHTS, APPROVAL, PROPOSABLE, OTHER_APPLICATIONS, READABLE_SECRETS, CHECKED);
             case RESTORE -> List.of(SIZE, TYPES);
-            case CANCEL -> List.of(APPROVAL, PROPOSABLE);
+            case CANCEL, RETIRE -> List.of(APPROVAL, PROPOSABLE);
             // A temporary value must end, even if its earlier value is not allowed any more.
             case END, UPKEEP -> List.of();
         };

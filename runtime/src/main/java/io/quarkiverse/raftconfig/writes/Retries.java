@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -47,6 +48,13 @@ record Retries(long keysAgeMillis) {
     private PublishedState.@Nullable Earlier earlier(Write write, Basis basis) {
         return write.transaction().idempotencyKey() == null || write.is(Write.Option.DRY_RUN) ? null
                 : basis.stored().earlierWith(stamped(write.transaction(), basis));
+    }
+
+    /** The state that the first attempt of {@code write} has changed, as far as it is known; otherwise {@code basis}. */
+    Basis beforeFirstAttempt(Write write, Basis basis) {
+        PublishedState.Earlier earlier = earlier(write, basis);
+        long before = earlier == null || earlier.hasFailed() ? -1 : earlier.revision() - 1;
+        return before >= 0 && basis.visible().reaches(before) ? basis.asOf(before) : basis;
     }
 
     private StampedCommand stamped(StampedCommand command, Basis basis) {
@@ -104,15 +112,18 @@ record Retries(long keysAgeMillis) {
     }
 
     /** What the first attempt may have sent. It may have encrypted its secrets with another key, or not at all. */
-    private static List<? extends StampedCommand> commands(Write write, long revision, Basis basis) {
+    private List<? extends StampedCommand> commands(Write write, long revision, Basis basis) {
+
         Transaction asked = write.transaction();
         if (write.target() instanceof Target.EarlierRevision to) {
             // As a transaction without changes if there was nothing to do.
             return List.of(to.asCommand(asked), asked.with(List.of(), List.of()));
         } else if (write.target() != null) {
             return List.of();
-        } else if (write.is(Write.Option.PROPOSED)) {
-            return basis.encryption().copies(Encoding.ofProposal(write));
+        }
+        Predicate<String> marked = beforeFirstAttempt(write, basis).markedIn(write);
+        if (write.is(Write.Option.PROPOSED)) {
+            return basis.encryption().copies(Encoding.ofProposal(write), marked);
         }
         List<Transaction> forms = new ArrayList<>();
         if (write.trial() == null && write.schedule().isNow()) {
@@ -126,7 +137,9 @@ record Retries(long keysAgeMillis) {
             // To remove absent properties needs no plan.
             forms.add(ClearState.EMPTY.planned(asked, write.schedule().at(), write.schedule().until(), false));
         }
-        return forms.stream().flatMap(it -> basis.encryption().copies(it).stream()).toList();
+        return forms.stream().flatMap(it -> basis.encryption().copies(it, marked).stream())
+                // A write that has stored these values in clear text was another one.
+                .filter(it -> !write.is(Write.Option.SECRET) || it.namesWithValues(false).findAny().isEmpty()).toList();
     }
 
     private static @Nullable Written byHistory(Write write, long revision, Basis basis) {

@@ -4,6 +4,8 @@ package io.quarkiverse.raftconfig.writes;
 enum Rule {
     /** A begin and an end are in the future. */
     TIMES,
+    /** With {@code secret=true}: this node has a key. */
+    KEY,
     /** Secrets are overwritten, and files imported, only with {@code If-Match}. */
     IF_MATCH,
     /** New values of {@code names.trial} have a trial, or an administrator gives a reason. */

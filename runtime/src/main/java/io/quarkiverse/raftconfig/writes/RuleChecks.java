@@ -3,6 +3,8 @@ package io.quarkiverse.raftconfig.writes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.Expectation;
@@ -28,11 +30,13 @@ final class RuleChecks {
 
     private final WriteValidator validator;
     private final SecretReaders secretReaders;
+    private final Retries retries;
     private final RequiredTrials trials;
     private final RequiredApprovals approvals;
     private final StartAfterWrite nextStart;
 
-    RuleChecks(WriteValidator validator, SecretReaders secretReaders) {
+    RuleChecks(WriteValidator validator, SecretReaders secretReaders, Retries retries) {
+        this.retries = retries;
         this.validator = validator;
         this.secretReaders = secretReaders;
         this.trials = new RequiredTrials(validator);
@@ -45,15 +49,16 @@ final class RuleChecks {
         UsageRules usage = new UsageRules(validator, write, basis, verdicts);
         return switch (rule) {
             case TIMES -> passing(write, () -> checkTimes(write, basis));
-            case IF_MATCH -> guarded(write);
+            case KEY -> passing(write, () -> secretReaders.requireKey(write));
+            case IF_MATCH -> guarded(write, retries.beforeFirstAttempt(write, basis));
             case REQUIRED_TRIAL -> trials.checked(write, basis.visible());
             case APPROVAL -> approvals.checked(write);
             case RESERVED_NAMES -> passing(write, () -> refuseReservedNames(write));
             case PROPOSABLE -> passing(write, () -> RequiredApprovals.checkProposable(write));
             case SIZE -> passing(write, () -> validator.checkSizes(write));
-            case NAMES -> passing(write, () -> validator.checkNames(write));
-            case TYPES -> passing(write, () -> validator.checkTypes(write));
-            case NEW_VALUES -> passing(write, () -> validator.checkNewValues(write));
+            case NAMES -> passing(write, () -> validator.checkNames(write, basis));
+            case TYPES -> passing(write, () -> validator.checkTypes(write, basis));
+            case NEW_VALUES -> passing(write, () -> validator.checkNewValues(write, basis));
             case RIGHTS -> passing(write,
                     () -> write.rights().requireWrite(write.concerned().map(Change::name).distinct().toList()));
             case CONDITIONS -> passing(write, () -> checkConditions(write, basis));
@@ -82,7 +87,8 @@ final class RuleChecks {
             case CONDITIONS -> write.transaction().changes().stream().anyMatch(it -> isGuard(it, write));
             case PLANNABLE -> !write.schedule().isNow();
             case NEXT_START -> nextStart.mayReject(write);
-            case TIMES, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NAMES, TYPES, NEW_VALUES, RIGHTS,
+            case TIMES, KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NAMES, TYPES, NEW_VALUES,
+                    RIGHTS,
                     DRIFT, REMOVALS, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED, TRIABLE ->
                 false;
         });
@@ -127,14 +133,21 @@ final class RuleChecks {
      * Without {@code If-Match}, a secret can only be created and not overwritten, because the client can't have read its value.
      * An expectation also covers a secret that is created while this write is in progress.
      */
-    private Write guarded(Write write) {
+    private Write guarded(Write write, Basis basis) {
         if (!write.is(Write.Option.UNCONDITIONAL)) {
             return write;
         } else if (write.kind() == Write.Kind.IMPORT) {
             throw new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, "An import must name the revision that the file is "
                     + "based on: send the ETag of the export or of GET /properties as If-Match");
         }
-        Change secret = write.concerned().filter(this::putsSecret).findFirst().orElse(null);
+        Predicate<String> isSecret = basis.secretsIn(write);
+        Predicate<String> wasEncrypted = basis.stored().encryptedNames();
+        // A value that becomes secret only now could be read.
+        Predicate<Change> putsSecret = it -> it.value() != null && (validator.names().isSecret(it.name())
+                || wasEncrypted.test(it.name()) || (isSecret.test(it.name()) && basis.stored().find(it.name()) == null));
+        UnaryOperator<Change> guarded = it -> putsSecret.test(it) ? new Change(it.name(), it.value(), Expectation.absent())
+                : it;
+        Change secret = write.concerned().filter(putsSecret).findFirst().orElse(null);
         if (secret == null) {
             return write;
         } else if (write.kind() == Write.Kind.ROLLBACK) {
@@ -145,16 +158,8 @@ final class RuleChecks {
         Transaction transaction = write.transaction();
         Set<String> compared = transaction.compares().stream().map(Compare::name).collect(Collectors.toSet());
         return write.with(transaction.with(
-                transaction.changes().stream().map(it -> compared.contains(it.name()) ? it : guarded(it)).toList(),
-                transaction.otherwise().stream().map(this::guarded).toList()));
-    }
-
-    private Change guarded(Change change) {
-        return putsSecret(change) ? new Change(change.name(), change.value(), Expectation.absent()) : change;
-    }
-
-    private boolean putsSecret(Change change) {
-        return change.value() != null && validator.names().isSecret(change.name());
+                transaction.changes().stream().map(it -> compared.contains(it.name()) ? it : guarded.apply(it)).toList(),
+                transaction.otherwise().stream().map(guarded).toList()));
     }
 
     /** Whether {@link Rule#IF_MATCH} has added the expectation of {@code change}. */
@@ -164,9 +169,9 @@ final class RuleChecks {
     }
 
     /** The same failure, unless {@link Rule#IF_MATCH} has caused it: then the caller learns how to overwrite the secret. */
-    Throwable explained(Throwable failure, Write write) {
+    static Throwable explained(Throwable failure, Write write) {
         return failure instanceof RevisionMismatch mismatch
-                && write.changes().anyMatch(it -> it.name().equals(mismatch.name()) && isGuard(it, write) && putsSecret(it))
+                && write.changes().anyMatch(it -> it.name().equals(mismatch.name()) && isGuard(it, write))
                         ? new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, mismatch.getMessage()
                                 + ", and is secret. To overwrite it, send its ETag as If-Match, or If-Match: *")
                         : failure;

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Refused.Violation;
@@ -21,23 +23,59 @@ import io.quarkiverse.raftconfig.properties.secrets.ValueKey;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Finds the running applications that read a secret, and could not decrypt it. May block. */
 record SecretReaders(Node node, WriteValidator validator) {
+    /** {@link Rule#KEY}. */
+    void requireKey(Write write) {
+        if (write.is(Write.Option.SECRET) && node.isFollower()) {
+            throw RejectedWrite.conflict("Nothing was written, because followers can't write secrets. Send it to a member");
+        } else if (write.is(Write.Option.SECRET) && !validator.encryption().isOn()) {
+            throw RejectedWrite.conflict("Nothing was written, because secret=true needs a key. Create one with "
+                    + "openssl rand -base64 32, set it as quarkus.raft-config.secrets.key on all members, and restart them one by one");
+        }
+    }
+
     /** {@link Rule#READABLE_SECRETS}. */
     void check(Write write, Basis basis, Verdicts verdicts) {
         List<String> names = write.concerned().filter(it -> it.value() != null).map(Change::name)
-                .filter(validator.names()::isSecret).distinct().toList();
+                .filter(basis.secretsIn(write)).distinct().toList();
         if (write.is(Write.Option.ACCEPTS_UNREADABLE)) {
             write.rights().requireAdmin("a write with unreadable=accept");
-        } else if (!names.isEmpty() && write.target() instanceof Target.EarlierRevision earlier) {
+            return;
+        }
+        Rejections.refuse(names.isEmpty() ? List.of() : withheld(names, basis, verdicts));
+        if (!names.isEmpty() && write.target() instanceof Target.EarlierRevision earlier) {
             Rejections.refuse(keysAt(earlier, basis).entrySet().stream()
                     .flatMap(it -> withoutKey(it.getKey(), it.getValue(), verdicts).stream()).toList());
         } else if (!names.isEmpty()) {
             ValueKey key = validator.encryption().choose(basis.stored()).key();
             Rejections.refuse(key == null ? List.of() : withoutKey(key.id(), names, verdicts));
         }
+    }
+
+    /** The shared secrets among {@code names} that an application reads although a token of it excludes them. */
+    private List<Violation> withheld(List<String> names, Basis basis, Verdicts verdicts) {
+        List<Scope> scopes = Token.in(basis.stored()).stream().map(Token::scope).toList();
+        List<Violation> violations = new ArrayList<>();
+        for (String name : names) {
+            Set<String> excluded = scopes.stream().filter(it -> it.excludesSecret(name)).map(Scope::application)
+                    .collect(Collectors.toSet());
+            List<String> readers = node.caveats().keySet().stream()
+                    .filter(build -> excluded.contains(build.application()) && reads(build, name, verdicts))
+                    .map(Build::application).distinct().toList();
+            if (!readers.isEmpty() && violations.size() < WriteValidator.IMPORT_VIOLATIONS_MAX) {
+                violations.add(new Violation(PropertyName.printable(name),
+                        "is a shared secret, but these applications read it and have a token without shared secrets: "
+                                + PropertyName.shortened(readers, it -> it)
+                                + ". Store it for each application, or replace these tokens with ones from an administrator. An "
+                                + "administrator can go on anyway, with unreadable=accept"));
+            }
+        }
+        return violations;
     }
 
     /** A rollback brings values back as they were stored. Returns their names by the id of their key. */

@@ -3,16 +3,12 @@ package io.quarkiverse.raftconfig.writes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
@@ -21,8 +17,7 @@ import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption.Choice;
 import io.quarkiverse.raftconfig.properties.secrets.ValueKey;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -55,73 +50,75 @@ final class SecretWrites {
         this.encryption = encryption;
     }
 
-    /**
-     * The names whose values are secret in {@code write}. A value that comes from the store stays encrypted, even if its name
-     * is no longer that of a secret.
-     */
-    Predicate<String> namesIn(Write write, Basis basis) {
-        Stream<Property> taken = Stream.empty();
-        if (write.target() instanceof Target.EarlierRevision to) {
-            taken = basis.stored().back(to.revision(), to.prefix(), Clocks.NOTHING_IS_OVER).stream().map(PropertyChange::after)
-                    .filter(Objects::nonNull);
-        } else if (write.target() instanceof Target.OpenProposal open) {
-            taken = basis.stored().properties().values().stream().filter(it -> it.revision() == open.revision());
-        }
-        Set<String> encrypted = taken.filter(it -> EncryptedValue.isEncrypted(it.value()))
-                .map(it -> InternalNames.propertyOf(it.name())).collect(Collectors.toSet());
-        return name -> encryption.names().isSecret(name) || encrypted.contains(InternalNames.propertyOf(name));
-    }
-
-    /**
-     * {@code transaction} with encrypted secrets. It must have passed all checks.
-     *
-     * @param names from {@link #namesIn}
-     */
-    CompletableFuture<Transaction> encrypted(Transaction transaction, Predicate<String> names, Deadline deadline) {
+    /** {@code transaction} with encrypted secrets. It is a command of {@code write}, which must have passed all checks. */
+    CompletableFuture<Transaction> encrypted(Transaction transaction, Write write, Basis basis, Deadline deadline) {
         // Leaves half of the time for the write itself.
         long halfAtMillis = node.nowMillis() + deadline.leftMillis() / 2;
-        return encrypted(transaction, names, deadline, new Deadline(node, Math.min(meeting.atMillis(), halfAtMillis)));
+        boolean isRequired = (write.is(Write.Option.SECRET) || node.status().reads(FeatureLevel.LASTING_SECRETS))
+                && Encryption.hasSecret(transaction, basis.markedIn(write));
+        return encrypted(transaction, basis.secretsIn(write), isRequired, deadline,
+                new Deadline(node, Math.min(meeting.atMillis(), halfAtMillis)));
     }
 
-    private CompletableFuture<Transaction> encrypted(Transaction transaction, Predicate<String> names, Deadline deadline,
-            Deadline waiting) {
+    /** @param isRequired whether to reject the write, instead of storing clear text */
+    private CompletableFuture<Transaction> encrypted(Transaction transaction, Predicate<String> names, boolean isRequired,
+            Deadline deadline, Deadline waiting) {
         if (!Encryption.hasSecret(transaction, names)) {
             return CompletableFuture.completedFuture(transaction);
         } else if (encryption.lacksEveryKey(node.state())) {
             return CompletableFuture.failedFuture(new Refused(List.of(new Refused.Violation("secrets.key",
                     "is not set on this node, but the secrets of this cluster are encrypted. Set "
                             + "quarkus.raft-config.secrets.key as on the other nodes, or write through one of them"))));
-        } else if (!encryption.isOn()) {
+        } else if (!encryption.isOn() && !isRequired) {
             return CompletableFuture.completedFuture(transaction);
         }
         Choice choice = encryption.choose(node.state());
-        ValueKey key = choice.key();
+        ValueKey key = encryption.isOn() ? choice.key() : encryption.keyInUse(node.state());
         if (key == null && choice.isEarly() && !waiting.isOver()) {
-            return NodeCalls.afterPause().thenCompose(passed -> encrypted(transaction, names, deadline, waiting));
+            return NodeCalls.afterPause().thenCompose(passed -> encrypted(transaction, names, isRequired, deadline, waiting));
         } else if (key == null) {
-            encryption.storesClearText(String.valueOf(choice.obstacle()));
-            return CompletableFuture.completedFuture(transaction);
+            return CompletableFuture.completedFuture(inClearText(transaction, isRequired,
+                    Objects.requireNonNullElse(choice.obstacle(), "quarkus.raft-config.secrets.key is not set on this node")));
         }
-        return calls.raisingFeatureLevel(FeatureLevel.ENCRYPTED_VALUES, deadline).thenApply(obstacle -> {
-            if (!obstacle.isEmpty()) {
-                encryption.storesClearText(obstacle);
-                return transaction;
-            }
-            return bounded(Encryption.encrypted(transaction, key, names));
-        });
+        return calls.raisingFeatureLevel(isRequired ? FeatureLevel.LASTING_SECRETS : FeatureLevel.ENCRYPTED_VALUES, deadline)
+                .thenApply(obstacle -> obstacle.isEmpty() ? bounded(Encryption.encrypted(transaction, key, names))
+                        : inClearText(transaction, isRequired, obstacle));
+    }
+
+    private Transaction inClearText(Transaction transaction, boolean isRequired, String why) {
+        if (isRequired) {
+            throw Rejections.refused("secret", "can't be encrypted, so nothing was written: " + why);
+        }
+        encryption.storesClearText(why);
+        return transaction;
     }
 
     /** The same with a placeholder for the value of each secret. A member needs no more to check its name. */
-    StampedCommand withPlaceholders(StampedCommand command) {
+    static StampedCommand withPlaceholders(StampedCommand command, Predicate<String> isSecret) {
         UnaryOperator<List<Change>> hidden = changes -> changes.stream()
-                .map(it -> isSecret(it) ? new Change(it.name(), PLACEHOLDER, it.expectation()) : it).toList();
+                .map(it -> it.value() != null && isSecret.test(it.name()) ? new Change(it.name(), PLACEHOLDER, it.expectation())
+                        : it)
+                .toList();
         return command instanceof Transaction transaction
                 ? transaction.with(hidden.apply(transaction.changes()), hidden.apply(transaction.otherwise()))
                 : command;
     }
 
-    private boolean isSecret(Change change) {
-        return change.value() != null && encryption.names().isSecret(change.name());
+    /** The result of a dry run or a plan has the caller's own values. Over HTTP, those of secrets are not shown again. */
+    static Written withheld(Written written, Write write, Basis basis) {
+        if (write.origin() != Write.Origin.HTTP || !(written.outcome() instanceof Outcome.Applied applied)
+                || applied.results().isEmpty()) {
+            return written;
+        }
+        Predicate<String> isMarked = basis.markedIn(write);
+        List<Outcome.Result> results = applied.results().stream().map(result -> {
+            Property it = result.property();
+            return it == null || EncryptedValue.isEncrypted(it.value()) || !isMarked.test(it.name()) ? result
+                    : new Outcome.Result(result.name(), new Property(it.name(), EncryptedValue.WITHHELD, it.revision(),
+                            it.createdRevision(), it.version(), it.modifiedBy(), it.modifiedAt(), it.comment()),
+                            result.existed());
+        }).toList();
+        return written.with(new Outcome.Applied(applied.revision(), applied.succeeded(), results, applied.repeated()));
     }
 
     private static Transaction bounded(Transaction encrypted) {

@@ -22,6 +22,10 @@ public sealed interface Target {
     record PlanOfProperty(String name) implements Target {
     }
 
+    /** All that the store has of one application, except its history. */
+    record WholeApplication(String name) implements Target {
+    }
+
     record WholeBackup(Backup backup) implements Target {
     }
 }

@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
@@ -45,6 +46,8 @@ final class TargetChanges {
             return write.changing(ending(open, write.kind() == Write.Kind.APPROVAL, basis));
         } else if (target instanceof Target.PlanOfProperty plan) {
             return write.changing(cancelling(plan.name(), basis));
+        } else if (target instanceof Target.WholeApplication application) {
+            return write.changing(retiring(application.name(), basis));
         } else if (target instanceof Target.WholeBackup whole) {
             return write.changing(restoring(whole.backup(), basis.encryption()));
         }
@@ -87,6 +90,10 @@ final class TargetChanges {
         if (proposal == null || (approves && !state.holds(proposal))) {
             throw new RevisionMismatch(proposal == null ? Outcome.WHOLE_STATE : proposal.names().get(0), state.revision());
         }
+        String retired = proposal.retires();
+        if (approves && retired != null) {
+            return retiring(retired, basis);
+        }
         List<Change> changes = new ArrayList<>();
         List<Violation> unreadable = new ArrayList<>();
         for (int i = 0; approves && i < proposal.changes().size(); i++) {
@@ -97,6 +104,22 @@ final class TargetChanges {
         }
         Rejections.refuse(unreadable);
         changes.addAll(proposal.removal());
+        return changes;
+    }
+
+    /** A proposal that also has the names of others stays. */
+    private static List<Change> retiring(String application, Basis basis) {
+        PublishedState state = basis.stored();
+        String prefix = Name.withProfile(application, "");
+        List<Change> changes = new ArrayList<>();
+        state.properties().keySet().stream().filter(name -> Plans.nameOf(name).startsWith(prefix))
+                .forEach(name -> changes.add(new Change(name, null, Expectation.none())));
+        Proposal.in(state).stream().filter(it -> it.isBelow(prefix)).forEach(it -> changes.addAll(it.removal()));
+        Token.in(state).stream().filter(it -> it.scope().application().equals(application))
+                .forEach(it -> changes.add(it.withdrawal()));
+        if (changes.isEmpty()) {
+            throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND, "The store has nothing of the application " + application);
+        }
         return changes;
     }
 

@@ -32,7 +32,8 @@ public record Tokens(NodeCalls calls) {
     }
 
     /** Fails with a {@link RejectedWrite} if this node or the cluster can't have such tokens. */
-    public CompletableFuture<Created> create(String application, List<String> profiles, String by, @Nullable String comment,
+    public CompletableFuture<Created> create(String application, List<String> profiles, boolean readsSharedSecrets, String by,
+            @Nullable String comment,
             Duration timeout) {
         TokenAuthority authority = calls.node().followers().tokens();
         if (authority == null) {
@@ -45,7 +46,7 @@ public record Tokens(NodeCalls calls) {
             if (!obstacle.isEmpty()) {
                 throw RejectedWrite.conflict("No token was created, because " + obstacle + ". Update all members first");
             }
-            TokenAuthority.Issued issued = authority.issue(application, profiles);
+            TokenAuthority.Issued issued = authority.issue(application, profiles, readsSharedSecrets);
             return propose(Token.granting(issued.key(), issued.scope()), by, comment, deadline).thenApply(outcome -> {
                 Property stored = ((Outcome.Applied) outcome).results().get(0).property();
                 return new Created(issued.text(), Token.of(Objects.requireNonNull(stored)));

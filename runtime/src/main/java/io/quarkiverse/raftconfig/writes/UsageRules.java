@@ -102,7 +102,8 @@ record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts v
         if (!rejectsUnchecked()) {
             return;
         }
-        Predicate<Change> isSecret = it -> validator.names().isSecret(it.name());
+        Predicate<String> secrets = basis.secretsIn(write);
+        Predicate<Change> isSecret = it -> secrets.test(it.name());
         // An application gets placeholders for secrets, so it may have to leave out some checks.
         boolean hasSecrets = write.concerned().anyMatch(isSecret);
         SortedSet<String> missing = write.concerned().filter(isSecret.negate()).map(Change::name)

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -48,6 +50,8 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         APPROVAL,
         /** Cancels a plan. */
         CANCEL,
+        /** Removes an application: its properties, plans, proposals and tokens. */
+        RETIRE,
         /** Makes a change that was planned for now. */
         BEGIN,
         /** Ends a temporary value. */
@@ -71,6 +75,8 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         REJECTS_UNCHECKED,
         /** An administrator stores a secret although an application that reads it lacks the key. */
         ACCEPTS_UNREADABLE,
+        /** {@code secret=true}: its values are secret, whatever their names are. */
+        SECRET,
         /** The request has neither {@code If-Match} nor {@code If-None-Match}. */
         UNCONDITIONAL,
         /** The caller has just made a linearizable read, so the state of this node is recent enough. */
@@ -163,8 +169,14 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
      * value for its end, which needs no check.
      */
     Stream<Change> concerned() {
-        return (kind == Kind.BEGIN || internal.isEmpty() ? changes() : Stream.concat(changes(), internal.stream()))
+        return (kind == Kind.BEGIN || internal.isEmpty() ? changes() : Stream.concat(changes(), internalOfProperties()))
                 .map(InternalNames::meant);
+    }
+
+    /** The tokens and proposals that a retirement removes have no rules, and are not proposed. */
+    Stream<Change> internalOfProperties() {
+        return internal.stream().filter(it -> kind == Kind.RETIRE ? Plans.isPlan(it.name())
+                : kind != Kind.APPROVAL || !Token.isStored(it.name()));
     }
 
     /** Without values. */

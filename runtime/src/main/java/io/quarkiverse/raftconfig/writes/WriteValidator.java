@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,34 +60,35 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
             return e.getMessage();
         }
         List<Violation> violations = new ArrayList<>();
-        addProblems(violations, meant, values::problems);
+        addProblems(violations, meant, values::problems, names()::isSecret);
         return violations.isEmpty() ? null : violations.stream().map(Violation::message).collect(Collectors.joining("; "));
     }
 
     /** {@link Rule#NAMES}. */
-    void checkNames(Write write) {
-        check(write, ApplicationChecks.NONE::problems, IMPORT_VIOLATIONS_MAX);
+    void checkNames(Write write, Basis basis) {
+        check(write, basis, ApplicationChecks.NONE::problems, IMPORT_VIOLATIONS_MAX);
     }
 
     /** {@link Rule#TYPES}. */
-    void checkTypes(Write write) {
-        check(write, values::problemsWhereDeclared, VIOLATIONS_MAX);
+    void checkTypes(Write write, Basis basis) {
+        check(write, basis, values::problemsWhereDeclared, VIOLATIONS_MAX);
     }
 
     /** {@link Rule#NEW_VALUES}. */
-    void checkNewValues(Write write) {
-        check(write, values::problems, IMPORT_VIOLATIONS_MAX);
+    void checkNewValues(Write write, Basis basis) {
+        check(write, basis, values::problems, IMPORT_VIOLATIONS_MAX);
     }
 
-    private void check(Write write, BiFunction<String, String, List<String>> ofApplication, int violationsMax) {
+    private void check(Write write, Basis basis, BiFunction<String, String, List<String>> ofApplication, int violationsMax) {
         List<Violation> violations = new ArrayList<>();
+        Predicate<String> isSecret = basis.stored().encryptedNames().or(names()::isSecret);
         for (Compare compare : write.transaction().compares()) {
             addIfAny(violations, compare.name(), PropertyName.problem(compare.name()));
-            addIfAny(violations, compare.name(), expectationProblem(compare.name(), compare.expectation()));
+            addIfAny(violations, compare.name(), expectationProblem(compare.name(), compare.expectation(), isSecret));
         }
         write.concerned().takeWhile(it -> violations.size() < violationsMax)
                 .filter(it -> write.kind() != Write.Kind.RESTORE || !isIgnoredSetting(it.name()))
-                .forEach(it -> addProblems(violations, it, ofApplication));
+                .forEach(it -> addProblems(violations, it, ofApplication, isSecret));
         String comment = write.transaction().comment();
         addIfAny(violations, "comment", comment == null || PropertyValue.isUnicode(comment) ? null : NOT_UNICODE);
         Rejections.refuse(violations);
@@ -99,7 +101,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
 
     /** The rules of the application are only checked for names and values that are valid otherwise. */
     private void addProblems(List<Violation> violations, Change change,
-            BiFunction<String, String, List<String>> ofApplication) {
+            BiFunction<String, String, List<String>> ofApplication, Predicate<String> isSecret) {
         int before = violations.size();
         addIfAny(violations, change.name(), nameProblem(change));
         String value = change.value();
@@ -111,14 +113,14 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
         if (value != null && violations.size() == before) {
             ofApplication.apply(change.name(), value).forEach(it -> addIfAny(violations, change.name(), it));
         }
-        addIfAny(violations, change.name(), expectationProblem(change.name(), change.expectation()));
+        addIfAny(violations, change.name(), expectationProblem(change.name(), change.expectation(), isSecret));
     }
 
     /** Secret values are not compared: a caller could guess them by trying. */
-    private @Nullable String expectationProblem(String name, Expectation expectation) {
+    private static @Nullable String expectationProblem(String name, Expectation expectation, Predicate<String> isSecret) {
         if (!(expectation instanceof Expectation.WithValue with)) {
             return null;
-        } else if (names().isSecret(name)) {
+        } else if (isSecret.test(name)) {
             return "is secret, so its value can't be compared. Compare its revision or its version";
         }
         return PropertyValue.isUnicode(with.value()) ? null : NOT_UNICODE;

@@ -67,7 +67,7 @@ public final class Writer {
         this.node = calls.node();
         this.validator = validator;
         this.retries = new Retries(validator.limits().keysAgeMillis());
-        this.ruleChecks = new RuleChecks(validator, new SecretReaders(node, validator));
+        this.ruleChecks = new RuleChecks(validator, new SecretReaders(node, validator), retries);
         this.encoding = new Encoding(node, validator.encryption());
         this.secrets = new SecretWrites(calls, validator.encryption());
     }
@@ -89,7 +89,7 @@ public final class Writer {
             Uni<Written> result = Audit
                     .of(attempt, Uni.createFrom().completionStage(() -> steps(attempt)).emitOn(answers.get()))
                     .map(written -> written.with(attempt.verdicts, attempt.startProblems))
-                    .onFailure().transform(failure -> ruleChecks.explained(failure, attempt.write));
+                    .onFailure().transform(failure -> RuleChecks.explained(failure, attempt.write));
             TrialBeforeWrite trial = write.trial();
             return trial == null ? result : result.onCancellation().invoke(trial::takeBack);
         });
@@ -105,8 +105,9 @@ public final class Writer {
     private CompletableFuture<Written> steps(Attempt attempt) {
         return checkAndRead(attempt, basis -> {
             Written first = sendsNothing(attempt.write) ? null : retries.firstResult(attempt.write, basis);
-            return first != null ? repeated(attempt, first)
-                    : checkAfterRead(attempt, basis).thenCompose(asked -> carryOut(attempt, basis));
+            return (first != null ? repeated(attempt, first)
+                    : checkAfterRead(attempt, basis).thenCompose(asked -> carryOut(attempt, basis)))
+                    .thenApply(written -> SecretWrites.withheld(written, attempt.write, basis));
         });
     }
 
@@ -219,7 +220,7 @@ public final class Writer {
             return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
         }
         CompletableFuture<Verdicts> ofOthers = calls.askingOthers(
-                () -> Inquiries.ofStart(write, basis, secrets.namesIn(write, basis)), false, true,
+                () -> Inquiries.ofStart(write, basis, basis.secretsIn(write)), false, true,
                 deadline);
         List<Violation> own = new StartAfterWrite(validator.values()).problems(write, basis);
         return ofOthers.handle((verdicts, failure) -> failure != null && failure.getCause() instanceof Refused refused
@@ -229,7 +230,7 @@ public final class Writer {
 
     private CompletableFuture<Verdicts> ask(Write write, Basis basis, Deadline deadline) {
         return Inquiries.hidingOtherApplications(write,
-                calls.askingOthers(() -> Inquiries.of(write, basis, secrets.namesIn(write, basis)),
+                calls.askingOthers(() -> Inquiries.of(write, basis, basis.secretsIn(write)),
                         write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline));
     }
 
@@ -280,7 +281,7 @@ public final class Writer {
         Rejections.throwIfRejected(basis.preview(write.transaction()), write.transaction());
         Duration left = Duration.ofMillis(attempt.deadline.leftMillis());
         trials.add(trial);
-        return secrets.encrypted(write.transaction().with(tried, List.of()), secrets.namesIn(write, basis), attempt.deadline)
+        return secrets.encrypted(write.transaction().with(tried, List.of()), write, basis, attempt.deadline)
                 .thenCompose(values -> trial.before(node, values, attempt, basis.stored().revision(),
                         () -> send(attempt, encoding.ofChanges(write, basis), basis, calls.deadline(left))))
                 .whenComplete((written, failure) -> trials.remove(trial));
@@ -309,7 +310,9 @@ public final class Writer {
 
     /** On a follower: a member makes a dry run of {@code command}, and asks the applications. */
     private CompletableFuture<Basis> checkOnMember(Attempt attempt, StampedCommand command, Basis basis) {
-        return calls.readingForDryRun(secrets.withPlaceholders(command), attempt.deadline, attempt::judged)
+        return calls
+                .readingForDryRun(SecretWrites.withPlaceholders(command, basis.secretsIn(attempt.write)), attempt.deadline,
+                        attempt::judged)
                 .thenApplyAsync(later -> {
                     new UsageRules(validator, attempt.write, basis, attempt.verdicts).requireChecks();
                     return basis;
@@ -323,18 +326,21 @@ public final class Writer {
             throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND,
                     "There is no property " + PropertyName.shortened(write.transaction().changes(), Change::name));
         }
-        return calls.raisingFeatureLevel(FeatureLevel.PROPOSALS, attempt.deadline).thenComposeAsync(obstacle -> {
-            if (!obstacle.isEmpty()) {
-                throw RejectedWrite.conflict("The change needs the approval of a second person, but " + obstacle
-                        + ". An administrator can write it at once with approval=none and a comment");
-            }
-            return send(attempt, Encoding.ofProposal(write), basis, attempt.deadline);
-        }, attempt.others);
+        return calls.raisingFeatureLevel(
+                write.kind() == Write.Kind.RETIRE ? FeatureLevel.RETIREMENTS : FeatureLevel.PROPOSALS, attempt.deadline)
+                .thenComposeAsync(obstacle -> {
+                    if (!obstacle.isEmpty()) {
+                        throw RejectedWrite.conflict("The change needs the approval of a second person, but " + obstacle
+                                + ". An administrator can write it at once with approval=none and a comment");
+                    }
+                    return send(attempt, Encoding.ofProposal(write), basis, attempt.deadline);
+                }, attempt.others);
     }
 
     private CompletableFuture<Written> send(Attempt attempt, StampedCommand command, Basis basis, Deadline deadline) {
         CompletableFuture<? extends StampedCommand> encrypted = command instanceof Transaction transaction
-                ? secrets.encrypted(encoding.withBegunDurations(transaction), secrets.namesIn(attempt.write, basis), deadline)
+                ? secrets.encrypted(encoding.withBegunDurations(transaction, basis.secretsIn(attempt.write)), attempt.write,
+                        basis, deadline)
                 : CompletableFuture.completedFuture(command);
         CompletableFuture<Outcome> applied = encrypted
                 .thenCompose(encoded -> calls.proposingOnce(encoded, deadline, attempt::judged));

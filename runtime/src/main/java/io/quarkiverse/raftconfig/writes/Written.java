@@ -45,6 +45,10 @@ public record Written(Outcome outcome, @Nullable Proposal proposal, @Nullable Li
         return new Written(outcome, proposal, rolledBack, plans, ended, verdicts, startProblems);
     }
 
+    Written with(Outcome other) {
+        return new Written(other, proposal, rolledBack, plans, cancelled, verdicts, startProblems);
+    }
+
     Written with(Verdicts received, List<Violation> problems) {
         return new Written(outcome, proposal, rolledBack, plans, cancelled, received, problems);
     }

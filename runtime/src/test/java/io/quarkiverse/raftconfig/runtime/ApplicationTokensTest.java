@@ -330,7 +330,7 @@ class ApplicationTokensTest {
 
     @Test
     void aTokenOfAnotherApplicationOrProfileFailsTheStart() {
-        String token = ApplicationToken.issue(SECRET, "orders", List.of("prod")).text();
+        String token = ApplicationToken.issue(SECRET, "orders", List.of("prod"), true).text();
 
         assertThatThrownBy(() -> follow(port, token, Map.of("application", "billing")))
                 .hasMessageContaining("is for the application orders, but quarkus.raft-config.application is billing");
@@ -450,7 +450,7 @@ class ApplicationTokensTest {
     }
 
     private static Tokens.Created token(ConfigClient store, String application) {
-        return store.createToken(application, List.of("prod"), "test", null, TIMEOUT).await().indefinitely();
+        return store.createToken(application, List.of("prod"), true, "test", null, TIMEOUT).await().indefinitely();
     }
 
     private static String value(EmbeddedNode node, String name) {

@@ -54,6 +54,12 @@ class LargestImportTest {
         return new Transaction("", null, null, changes);
     }
 
+    private Transaction encrypted(Transaction file) {
+        Duration timeout = Duration.ofMinutes(1);
+        return secrets.encrypted(file, Write.of(Write.Origin.HTTP, Write.Kind.IMPORT, file, timeout),
+                new Basis(node.state(), encryption, node.clocks()), Deadline.after(timeout, node)).join();
+    }
+
     @Test
     void fitsIntoAMessageAndIntoTheStore(@TempDir Path directory) {
         NodeId a = new NodeId("a");
@@ -62,9 +68,7 @@ class LargestImportTest {
             // The first are as many as a file may have.
             for (int bytesOfEach : new int[] { 64, 1_000, 64 << 10 }) {
                 byte[] command = CommandCodec
-                        .encode(secrets
-                                .encrypted(importOf(bytesOfEach), NameRules.SECRET, Deadline.after(Duration.ofMinutes(1), node))
-                                .join());
+                        .encode(encrypted(importOf(bytesOfEach)));
                 assertThat(command.length).as("%d each", bytesOfEach).isBetween(IMPORT_BYTES, MESSAGE_BYTES - (1 << 16));
                 store.persist(new StoreWrite(null,
                         List.of(new Entry(new Position(++index, 1), new Payload.Command(Bytes.wrap(command)))), -1, null,
@@ -77,7 +81,7 @@ class LargestImportTest {
     void isRejectedIfItWouldNotFit() {
         // when it has more secrets than a file may have
         assertThatThrownBy(
-                () -> secrets.encrypted(importOf(20), NameRules.SECRET, Deadline.after(Duration.ofMinutes(1), node)).join())
+                () -> encrypted(importOf(20)))
                 .hasCauseInstanceOf(LimitExceeded.class);
     }
 }

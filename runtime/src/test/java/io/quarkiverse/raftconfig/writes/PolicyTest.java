@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The table of rules in {@code docs/architecture.md} is that of the code. */
 class PolicyTest {
     private static final List<Write.Kind> COLUMNS = List.of(Write.Kind.CHANGE, Write.Kind.IMPORT, Write.Kind.APPROVAL,
-            Write.Kind.BEGIN, Write.Kind.UNDO, Write.Kind.ROLLBACK, Write.Kind.RESTORE, Write.Kind.CANCEL);
+            Write.Kind.BEGIN, Write.Kind.UNDO, Write.Kind.ROLLBACK, Write.Kind.RESTORE, Write.Kind.CANCEL, Write.Kind.RETIRE);
 
     @Test
     void theDocsShowEachRule() throws IOException {

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -24,6 +26,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
@@ -46,6 +49,7 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.rest.ApiResource;
+import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
 import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
@@ -155,11 +159,12 @@ public final class WiredNode {
         api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), usages, values, build, parts,
                 WatchTimes.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null), new DiskSpace(null),
-                new ExtensionVersion("test"));
+                new ExtensionVersion("test"), new TokenSettings(List.of(PROFILE), 0));
         LocalApplication local = new LocalApplication(build, node, encryption, parts,
-                inquiry -> new InquiryChecks(inquiry, checks, usages, profiles, true),
+                inquiry -> new InquiryChecks(inquiry, checks, usages, profiles, true, true),
                 () -> Instances.of(1, node.state().revision()), new LocalApplication.Trials(uses, shown::tries, null),
                 loop::execute, (delay, task) -> loop.schedule(delay.toMillis(), task));
+        node.reportCaveats(new Caveats(new TreeMap<>(), new TreeSet<>(encryption.keyIds())));
         node.runs(new InTrials(local, schema, values, config));
         makePlannedChanges();
     }
@@ -211,6 +216,10 @@ public final class WiredNode {
 
     public ReactiveConfigStore store() {
         return new UniConfigStore(client);
+    }
+
+    public ConfigClient client() {
+        return client;
     }
 
     public ApiResource api() {

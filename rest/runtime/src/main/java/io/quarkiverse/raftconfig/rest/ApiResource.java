@@ -30,7 +30,9 @@ import io.quarkiverse.raftconfig.rest.applications.ApplicationReads;
 import io.quarkiverse.raftconfig.rest.applications.ApplicationTokens;
 import io.quarkiverse.raftconfig.rest.applications.EffectiveReads;
 import io.quarkiverse.raftconfig.rest.applications.OtherValues;
+import io.quarkiverse.raftconfig.rest.applications.Retirements;
 import io.quarkiverse.raftconfig.rest.applications.SchemaReads;
+import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ClusterOperations;
 import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
 import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
@@ -86,13 +88,15 @@ public class ApiResource {
     private final ApplicationList applicationList;
     private final ApplicationReads applications;
     private final ApplicationTokens tokens;
+    private final Retirements retirements;
     private final EffectiveReads effective;
     private final Backups backups;
     private final Members members;
     private final ClusterOperations operations;
 
     public ApiResource(Node node, ConfigClient client, Responses responses, Usages usages, DeclaredValues values, Build build,
-            LiveParts parts, WatchTimes times, ConsoleSettings settings, DiskSpace disk, ExtensionVersion version) {
+            LiveParts parts, WatchTimes times, ConsoleSettings settings, DiskSpace disk, ExtensionVersion version,
+            TokenSettings tokenSettings) {
         Shadows shadows = usages.shadows();
         WriteResponses writeResponses = new WriteResponses(node, client, usages, build);
         this.limits = node.limits();
@@ -101,7 +105,8 @@ public class ApiResource {
         this.writes = new PropertyWrites(client, writeResponses);
         this.rollbacks = new Rollbacks(writeResponses, client);
         this.plans = new PlanOperations(writeResponses, client);
-        this.proposals = new Proposals(responses, writeResponses, client, node);
+        this.retirements = new Retirements(node, client, writeResponses);
+        this.proposals = new Proposals(responses, writeResponses, client, node, retirements::requireStopped);
         this.history = new HistoryReads(responses, client, node);
         this.files = new PropertyFiles(responses, writeResponses, client, shadows, usages.uses(),
                 () -> node.cluster() == null ? List.of(build) : node.cluster().applications().builds());
@@ -112,9 +117,9 @@ public class ApiResource {
         this.schema = new SchemaReads(usages, values);
         this.applicationList = new ApplicationList(node);
         this.applications = new ApplicationReads(node, usages.names());
-        this.tokens = new ApplicationTokens(node, client);
+        this.tokens = new ApplicationTokens(node, client, tokenSettings);
         this.effective = new EffectiveReads(node, client, usages, parts,
-                new OtherValues(usages.schema(), shadows, client, settings));
+                new OtherValues(usages, settings));
         this.backups = new Backups(responses, client, writeResponses);
         this.members = new Members(node);
         this.operations = new ClusterOperations(node, client);
@@ -163,21 +168,21 @@ public class ApiResource {
     @Path("properties/{name}")
     @Access(right = Right.READ)
     public Uni<Response> get(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(callOf(uri, headers, context), call -> reads.get(call, name));
+        return responder.respond(callOf(uri, headers, context), call -> reads.get(call, call.stored(name)));
     }
 
     @PUT
     @Path("properties/{name}")
     @Access(right = Right.WRITE, body = BodyLimit.VALUE)
     public Uni<Response> put(String name, UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.respond(callOf(uri, headers, context, sent), call -> writes.put(call, name));
+        return responder.respond(callOf(uri, headers, context, sent), call -> writes.put(call, call.stored(name)));
     }
 
     @DELETE
     @Path("properties/{name}")
     @Access(right = Right.WRITE)
     public Uni<Response> delete(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(callOf(uri, headers, context), call -> writes.delete(call, name));
+        return responder.respond(callOf(uri, headers, context), call -> writes.delete(call, call.stored(name)));
     }
 
     @POST
@@ -198,7 +203,7 @@ public class ApiResource {
     @Path("plans/{name}")
     @Access(right = Right.WRITE)
     public Uni<Response> cancel(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> plans.cancel(call, name));
+        return responder.json(callOf(uri, headers, context), call -> plans.cancel(call, call.stored(name)));
     }
 
     @GET
@@ -227,7 +232,7 @@ public class ApiResource {
     @Path("properties/{name}/history")
     @Access(right = Right.READ)
     public Uni<Response> history(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> history.ofProperty(call, name));
+        return responder.json(callOf(uri, headers, context), call -> history.ofProperty(call, call.stored(name)));
     }
 
     @GET
@@ -372,6 +377,13 @@ public class ApiResource {
         return responder.json(callOf(uri, headers, context), applicationList::read);
     }
 
+    @DELETE
+    @Path("applications/{application}")
+    @Access(right = Right.OWN)
+    public Uni<Response> retire(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
+        return responder.json(callOf(uri, headers, context), call -> retirements.retire(call, application));
+    }
+
     @GET
     @Path("applications/{application}/schema")
     @Access(right = Right.READ)
@@ -388,7 +400,7 @@ public class ApiResource {
 
     @POST
     @Path("applications/{application}/tokens")
-    @Access(right = Right.ADMIN)
+    @Access(right = Right.OWN)
     public Uni<Response> createToken(String application, UriInfo uri, HttpHeaders headers, RoutingContext context,
             byte @Nullable [] sent) {
         return responder.respond(callOf(uri, headers, context, sent), call -> tokens.create(call, application));
@@ -396,14 +408,14 @@ public class ApiResource {
 
     @GET
     @Path("applications/{application}/tokens")
-    @Access(right = Right.ADMIN)
+    @Access(right = Right.OWN)
     public Uni<Response> tokens(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
         return responder.json(callOf(uri, headers, context), call -> tokens.list(call, application));
     }
 
     @DELETE
     @Path("applications/{application}/tokens/{id}")
-    @Access(right = Right.ADMIN)
+    @Access(right = Right.OWN)
     public Uni<Response> withdrawToken(String application, String id, UriInfo uri, HttpHeaders headers,
             RoutingContext context) {
         return responder.json(callOf(uri, headers, context), call -> tokens.withdraw(call, application, id));

@@ -29,6 +29,8 @@ public final class FrameCodec {
     private static final int EXTENDED = 2;
     /** The version of frames to which fields were appended a second time. */
     private static final int EXTENDED_AGAIN = 3;
+    /** Of an answer with the deployed values of an application. */
+    private static final int WITH_DEPLOYED = 4;
     /** A node of an earlier version announces so many builds besides its own, and leaves out the others without a sign. */
     private static final int FORMER_BUILDS_MAX = 31;
     private static final long TIMEOUT_MILLIS_MAX = 86_400_000;
@@ -195,6 +197,8 @@ public final class FrameCodec {
             return version(read.verdicts());
         } else if (reply instanceof Reply.Awaited awaited) {
             return awaited.stuck().isEmpty() ? 1 : EXTENDED;
+        } else if (reply instanceof Reply.Checked checked && deployedIn(checked) != null) {
+            return WITH_DEPLOYED;
         } else if (reply instanceof Reply.Checked checked && !checked.verdict().remaining().isEmpty()) {
             return EXTENDED_AGAIN;
         }
@@ -232,6 +236,14 @@ public final class FrameCodec {
         if (version >= EXTENDED_AGAIN) {
             ApplicationCodec.writeRemaining(out, checked.verdict());
         }
+        List<Description.Deployed> deployed = deployedIn(checked);
+        if (deployed != null) {
+            out.all(deployed, ApplicationCodec::write);
+        }
+    }
+
+    private static @Nullable List<Description.Deployed> deployedIn(Reply.Checked checked) {
+        return checked.description() == null ? null : checked.description().deployed();
     }
 
     private static Reply.Checked checked(ByteReader in, int version) {
@@ -242,7 +254,8 @@ public final class FrameCodec {
         Verdict verdict = ApplicationCodec.verdict(in);
         Description description = in.optional(ApplicationCodec::description);
         return new Reply.Checked(problems, version < EXTENDED_AGAIN ? verdict : ApplicationCodec.withRemaining(in, verdict),
-                description);
+                version < WITH_DEPLOYED || description == null ? description
+                        : description.with(in.all(13, ApplicationCodec::deployed)));
     }
 
     private static void write(ByteWriter out, Reply.Awaited awaited) {

@@ -27,7 +27,7 @@ public interface TokenAuthority {
     }
 
     /** May block. */
-    Issued issue(String application, List<String> profiles);
+    Issued issue(String application, List<String> profiles, boolean readsSharedSecrets);
 
     /** The {@link Scope#issuer} of new tokens. */
     String issuer();

@@ -116,13 +116,21 @@ public final class Encryption {
      */
     public Projection.Secrets forHolders(String secret) {
         ValueKey key = new ValueKey(secret);
-        return stored -> {
-            Property clear = clear(stored);
-            if (clear == null) {
-                return isDamaged(stored) ? stored.value() : null;
+        return new Projection.Secrets() {
+            @Override
+            public @Nullable String valueOf(Property stored) {
+                Property clear = clear(stored);
+                if (clear == null) {
+                    return isDamaged(stored) ? stored.value() : null;
+                }
+                // With the revision in the place of an idempotency key, all nodes make the same text.
+                return key.encrypt(stored.name(), clear.value(), Long.toString(stored.revision()));
             }
-            // With the revision in the place of an idempotency key, all nodes make the same text.
-            return key.encrypt(stored.name(), clear.value(), Long.toString(stored.revision()));
+
+            @Override
+            public boolean isSecret(Property stored) {
+                return Encryption.this.isSecret(stored);
+            }
         };
     }
 
@@ -160,18 +168,17 @@ public final class Encryption {
             }
         }
         // A new member without a key is no reason to store clear text: it can't read the other secrets either.
-        ValueKey inUse = keyring.keys().stream().filter(it -> isInUse(it, state)).findFirst().orElse(null);
-        return new Choice(inUse, obstacle, shown.values().stream().anyMatch(Optional::isEmpty));
+        return new Choice(keyInUse(state), obstacle, shown.values().stream().anyMatch(Optional::isEmpty));
+    }
+
+    /** The newest key of this node with which {@code state} has a value; null if there is none. */
+    public @Nullable ValueKey keyInUse(PublishedState state) {
+        return keyring.keys().stream().filter(it -> isInUse(it, state)).findFirst().orElse(null);
     }
 
     private static boolean isInUse(ValueKey key, PublishedState state) {
         return state.properties().values().stream().map(it -> EncryptedValue.parse(it.value()))
                 .anyMatch(it -> it != null && it.keyId() == key.id());
-    }
-
-    /** Whether {@code transaction} writes a secret. */
-    public boolean concerns(Transaction transaction) {
-        return hasSecret(transaction, names::isSecret);
     }
 
     public static boolean hasSecret(Transaction transaction, Predicate<String> secretNames) {
@@ -195,10 +202,15 @@ public final class Encryption {
     /**
      * All forms in which an earlier copy of {@code transaction} may have been stored: encrypted with each key of this node, by
      * each rule of what is secret, and in clear text.
+     *
+     * @param marked the names that were secret whatever the rules say
      */
-    public List<Transaction> copies(Transaction transaction) {
+    public List<Transaction> copies(Transaction transaction, Predicate<String> marked) {
         List<Transaction> copies = new ArrayList<>(List.of(transaction));
-        keyring.keys().forEach(key -> names.secretRules().forEach(rule -> copies.add(encrypted(transaction, key, rule))));
+        keyring.keys().forEach(key -> names.secretRules().forEach(rule -> {
+            copies.add(encrypted(transaction, key, rule));
+            copies.add(encrypted(transaction, key, rule.or(marked)));
+        }));
         return copies;
     }
 
@@ -220,6 +232,9 @@ public final class Encryption {
     }
 
     private @Nullable String decrypt(Property stored) {
+        if (stored.value().equals(EncryptedValue.WITHHELD)) {
+            return null;
+        }
         String value = keyring.decrypt(stored.name(), stored.value());
         String sent = value == null ? Plans.nameAsSent(stored) : null;
         if (sent != null) {
@@ -240,7 +255,10 @@ public final class Encryption {
     /** Why this node can't decrypt a value, and what to do: the rest of a sentence about the value. */
     public String whyUnreadable(String encrypted) {
         EncryptedValue value = EncryptedValue.parse(encrypted);
-        if (value == null) {
+        if (encrypted.equals(EncryptedValue.WITHHELD)) {
+            return "is shared, and a token from the owner of an application covers no shared secrets: store an own value for "
+                    + "this application, or ask an administrator for a token";
+        } else if (value == null) {
             return "was encrypted by a later version: update this node";
         } else if (keyring.has(value.keyId())) {
             return "is damaged, or was encrypted for another property: write it again";
@@ -268,7 +286,8 @@ public final class Encryption {
 
     /** What this node would have to decrypt to make the plans of {@code state}, and can't. */
     public List<Property> unreadableForPlans(PublishedState state) {
-        return NextPlanStep.needs(state).filter(it -> clear(it) == null).toList();
+        return NextPlanStep.needs(state).filter(it -> clear(it) == null && !it.value().equals(EncryptedValue.WITHHELD))
+                .toList();
     }
 
     /** @param unreadable one of {@link #unreadableForPlans} */
@@ -310,7 +329,8 @@ public final class Encryption {
         ValueKey key = keyring.current();
         int unprotected = key == null ? 0
                 : (int) state.properties().values().stream().filter(it -> isUnprotected(it, key)).count();
-        Set<String> missing = state.properties().values().stream().map(it -> EncryptedValue.parse(it.value()))
+        Set<String> missing = state.properties().values().stream().filter(it -> !it.value().equals(EncryptedValue.WITHHELD))
+                .map(it -> EncryptedValue.parse(it.value()))
                 .filter(it -> it != null && !keyring.has(it.keyId())).map(it -> EncryptedValue.hex(it.keyId()))
                 .collect(Collectors.toCollection(TreeSet::new));
         Survey now = new Survey(state, unprotected, missing);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +36,12 @@ public record ConfigTable(long revision, NavigableMap<String, Property> properti
      */
     public List<Property> page(String prefix, @Nullable String after, int limit) {
 
+        return after(prefix, after).limit(limit).collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** As {@link #page}, without a limit. */
+    public Stream<Property> after(String prefix, @Nullable String after) {
         NavigableMap<String, Property> all = below(prefix, properties);
-        return (after == null ? all : all.tailMap(after, false)).values().stream().limit(limit)
-                .collect(Collectors.toCollection(ArrayList::new));
+        return (after == null ? all : all.tailMap(after, false)).values().stream();
     }
 }

@@ -25,6 +25,9 @@ public record EncryptedValue(int keyId, String encoded) {
     private static final int KEY_AT = BEGINNING.length() + VERSION.length();
     private static final int BYTES_AT = KEY_AT + 9;
 
+    /** Stands for a secret that its reader must not get. No key decrypts it. */
+    public static final String WITHHELD = new EncryptedValue(0, "withheld").toString();
+
     public EncryptedValue(int keyId, byte[] bytes) {
         this(keyId, Base64.getEncoder().withoutPadding().encodeToString(bytes));
     }

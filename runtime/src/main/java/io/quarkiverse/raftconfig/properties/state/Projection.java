@@ -47,6 +47,9 @@ public final class Projection {
          */
         @Nullable
         String valueOf(Property stored);
+
+        /** Whether the value is secret, even if it is stored in clear text. */
+        boolean isSecret(Property stored);
     }
 
     public Projection(Scope scope, Secrets secrets, PublishedState stored) {
@@ -131,7 +134,8 @@ public final class Projection {
     }
 
     private Property current(Property property) {
-        if (EncryptedValue.isEncrypted(property.value()) && secrets.valueOf(property) == null) {
+        if (EncryptedValue.isEncrypted(property.value()) && !scope.excludesSecret(property.name())
+                && secrets.valueOf(property) == null) {
             unreadable.add(property.name());
         }
         return forHolders(property);
@@ -148,7 +152,13 @@ public final class Projection {
 
     /** The same property with a value that the holders can decrypt. It is unchanged if this node lacks its key. */
     private Property forHolders(Property property) {
-        String value = EncryptedValue.isEncrypted(property.value()) ? secrets.valueOf(property) : null;
+        String value = null;
+        if (scope.excludesSecret(property.name()) && secrets.isSecret(property)) {
+            // The name stays, so that the holder does not use another value in its place.
+            value = EncryptedValue.WITHHELD;
+        } else if (EncryptedValue.isEncrypted(property.value())) {
+            value = secrets.valueOf(property);
+        }
         return value == null ? property
                 : new Property(property.name(), value, property.revision(), property.createdRevision(), property.version(),
                         property.modifiedBy(), property.modifiedAt(), property.comment());

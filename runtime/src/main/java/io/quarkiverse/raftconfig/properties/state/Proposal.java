@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 
@@ -29,7 +30,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
  * application has, all in one revision, which identifies the proposal.
  *
  * <pre>
- * stored = "%proposal-" seal [ "-trial-" time ] [ "-at-" time ] [ "-until-" time ] [ "-remove" ] [ "--" profile ] "." name
+ * stored = "%proposal-" seal [ "-trial-" time ] [ "-at-" time ] [ "-until-" time ] [ removal ] [ "--" profile ] "." name
+ * removal = "-remove" | "-retire", in each name of a proposal that retires an application
  * time   = 20261227T000000Z | a duration that begins with the approval, such as 10m
  * seal   = the beginning of a SHA-256 of the author and the rest of all names
  *
@@ -49,9 +51,10 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
     static final String PREFIX = "%proposal-";
     private static final int SEAL_LENGTH = 16;
     private static final Pattern STORED = Pattern.compile(PREFIX + "([0-9a-f]{" + SEAL_LENGTH + "})(?:-trial-(\\w+))?"
-            + "(?:-at-(\\w+))?(?:-until-(\\w+))?(-remove)?(?:--([\\w+-]+))?\\.(.+)", Pattern.DOTALL);
+            + "(?:-at-(\\w+))?(?:-until-(\\w+))?(-remove|-retire)?(?:--([\\w+-]+))?\\.(.+)", Pattern.DOTALL);
     /** The value of a property that stores a removal. */
     private static final String REMOVED = "removed";
+    private static final String RETIRE = "-retire";
 
     /**
      * How the changes are made after the approval. Each is null for none.
@@ -127,7 +130,17 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
      * @param write by a named caller, without compares
      */
     public static Transaction proposing(Transaction write, Options options) {
-        List<String> names = write.changes().stream().map(it -> rest(it, options)).toList();
+        return proposing(write, write.changes().stream()
+                .map(it -> options.stored() + (it.value() == null ? "-remove" : "") + Plan.ending(it.name())).toList());
+    }
+
+    /** As {@link #proposing}, for a write that removes all properties and plans of an application, to retire it. */
+    public static Transaction retiring(Transaction write) {
+        return proposing(write, write.changes().stream().map(it -> RETIRE + Plan.ending(it.name())).toList());
+    }
+
+    /** @param names for each change, what follows the seal */
+    private static Transaction proposing(Transaction write, List<String> names) {
         String start = PREFIX + seal(write.by(), names);
         List<Change> stored = new ArrayList<>();
         List<Compare> compares = new ArrayList<>();
@@ -140,11 +153,6 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
             }
         }
         return write.with(stored, List.of()).comparing(compares, List.of());
-    }
-
-    /** What follows the seal. */
-    private static String rest(Change change, Options options) {
-        return options.stored() + (change.value() == null ? "-remove" : "") + Plan.ending(change.name());
     }
 
     private static String seal(String by, Collection<String> names) {
@@ -219,6 +227,11 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
         return found;
     }
 
+    /** The application that its approval retires; null for any other proposal. */
+    public @Nullable String retires() {
+        return stored.get(0).startsWith(RETIRE, PREFIX.length() + SEAL_LENGTH) ? Name.of(names().get(0)).profile() : null;
+    }
+
     /** Whether {@code caller} has made it. Some identity providers ignore upper case. */
     public boolean isBy(String caller) {
         return by.equalsIgnoreCase(caller);
@@ -227,6 +240,11 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
     /** The names of the properties that it changes. Removing a plan counts as a change of its property. */
     public List<String> names() {
         return changes.stream().map(it -> Plans.nameOf(it.name())).toList();
+    }
+
+    /** Whether all its {@link #names} begin with {@code prefix}. */
+    public boolean isBelow(String prefix) {
+        return names().stream().allMatch(name -> name.startsWith(prefix));
     }
 
     /** Removes it, if it is still there. */

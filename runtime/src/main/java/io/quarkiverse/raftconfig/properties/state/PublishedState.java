@@ -4,6 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -211,6 +213,16 @@ public final class PublishedState {
     public boolean hasEncryptedValues() {
         return properties().values().stream().anyMatch(it -> EncryptedValue.isEncrypted(it.value()))
                 || history.newestFirst().stream().anyMatch(ClearStates::hasEncrypted);
+    }
+
+    /** True for a property whose value or plan is encrypted, and for the names of its plans and proposals. */
+    public Predicate<String> encryptedNames() {
+        Set<String> planned = Plans.withEncryptedValues(this);
+        return name -> {
+            String meant = InternalNames.propertyOf(name);
+            Property property = find(meant);
+            return planned.contains(meant) || (property != null && EncryptedValue.isEncrypted(property.value()));
+        };
     }
 
     /** The same state with other properties and history, for instance with secrets in clear text. */

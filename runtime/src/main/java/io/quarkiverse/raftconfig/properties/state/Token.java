@@ -86,6 +86,11 @@ public record Token(String key, Scope scope, long revision, String by, Instant a
         return key.substring(0, ID_LENGTH);
     }
 
+    /** @param stored the name under which a token is stored */
+    public static String idIn(String stored) {
+        return idOf(stored.substring(PREFIX.length()));
+    }
+
     private static String nameOf(String key, Scope scope) {
         return PREFIX + idOf(key) + "." + scope.application();
     }

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.properties.state;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +96,12 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
     /** The same, with other changes. */
     public Transaction with(List<Change> changes, List<Change> otherwise) {
         return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);
+    }
+
+    /** The names in both branches that get an encrypted value, or those that get clear text. */
+    public Stream<String> namesWithValues(boolean areEncrypted) {
+        return Stream.concat(changes.stream(), otherwise.stream())
+                .filter(it -> it.value() != null && EncryptedValue.isEncrypted(it.value()) == areEncrypted).map(Change::name);
     }
 
     /** The changes to apply if the compares hold, or if they do not. */

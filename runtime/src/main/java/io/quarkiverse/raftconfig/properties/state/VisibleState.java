@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.properties.state;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -66,6 +65,11 @@ public sealed class VisibleState permits ClearState {
             table = cached;
         }
         return cached;
+    }
+
+    /** As {@link PublishedState#encryptedNames}. */
+    public Predicate<String> encryptedNames() {
+        return stored.encryptedNames();
     }
 
     /** The profiles for which it has properties. */
@@ -210,18 +214,21 @@ public sealed class VisibleState permits ClearState {
     /** The proposal that {@code revision} has ended; null for none. */
     public @Nullable Proposal proposalEndedAt(long revision) {
         Revision end = stored.history().find(revision);
-        return end == null ? null : Proposal.in(removedBy(end)).stream().findFirst().orElse(null);
+        return end == null ? null : endedBy(end).stream().findFirst().orElse(null);
     }
 
     /** The proposals that have ended, as far as the history goes back. The newest end is the first. */
     public Stream<Proposal.Ended> endedProposals() {
-        return stored.history().newestFirst().stream().flatMap(end -> Proposal.in(removedBy(end)).stream()
+        return stored.history().newestFirst().stream().flatMap(end -> endedBy(end).stream()
                 .map(it -> new Proposal.Ended(it, InternalNames.without(end))));
     }
 
-    private static Collection<Property> removedBy(Revision revision) {
-        return revision.changes().stream().filter(it -> it.after() == null).map(PropertyChange::before)
-                .filter(Objects::nonNull).toList();
+    /** A retirement removes the other proposals of its application. Nobody has approved or rejected those. */
+    private static List<Proposal> endedBy(Revision revision) {
+        List<Proposal> removed = Proposal.in(revision.changes().stream().filter(it -> it.after() == null)
+                .map(PropertyChange::before).filter(Objects::nonNull).toList());
+        List<Proposal> retirements = removed.stream().filter(it -> it.retires() != null).toList();
+        return retirements.isEmpty() ? removed : retirements;
     }
 
     /** Whether it can be approved: nobody has changed it or one of its properties since. */

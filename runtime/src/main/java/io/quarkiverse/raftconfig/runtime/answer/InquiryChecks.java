@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.properties.state.ClearState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
 import io.quarkiverse.raftconfig.runtime.uses.Usages;
 import io.quarkiverse.raftconfig.writes.StartAfterWrite;
 
@@ -28,13 +29,15 @@ import io.quarkiverse.raftconfig.writes.StartAfterWrite;
  *
  * @param profiles that are active; the first one wins
  * @param hasName whether {@code quarkus.raft-config.application} is set
+ * @param showsDeployed the setting {@code console.other-values}
  */
-public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, List<String> profiles, boolean hasName) {
+public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, List<String> profiles, boolean hasName,
+        boolean showsDeployed) {
 
     private static final String PROTECTED = "is protected there. A setting of Quarkus must be in its schema, which needs "
             + "quarkus.raft-config.live. Neither names.protected nor a security setting may have the name";
-    private static final String NOT_SECRET = "is a Secret there, but the members would store and show it in clear text. Add the name "
-            + "to quarkus.raft-config.names.secret on all nodes";
+    private static final String NOT_SECRET = "is a Secret there, but the members would store and show it in clear text. Write it "
+            + "with secret=true, or add the name to quarkus.raft-config.names.secret on all nodes";
 
     /** By types and constraints. The placeholder of a secret may have a problem too. */
     List<Violation> problemsOfValues(ClearState state) {
@@ -103,7 +106,7 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
     }
 
     Description describe() {
-        return usages.describe(checks.values());
+        return usages.describe(checks.values()).with(showsDeployed ? new DeployedValues(usages).forOtherNodes() : null);
     }
 
     /** How the application would use each name after the write. */

@@ -424,6 +424,30 @@ public interface RaftConfigSettings {
         @ConfigDocMapKey("prefix")
         Map<String, Prefix> prefixes();
 
+        /** Roles that have the name of an application. */
+        Applications applications();
+
+        interface Applications {
+            /** Stands for the name of an application in a pattern. */
+            String PLACEHOLDER = "{application}";
+
+            /**
+             * Patterns such as `viewer-{application}`. The role `viewer-orders` may then read the properties of `orders`, and
+             * the shared values that it reads.
+             */
+            Optional<List<String>> read();
+
+            /** As `read`, for roles that may also write the properties of their application, including its log levels. */
+            Optional<List<String>> write();
+
+            /** As `write`, for roles that may also create and withdraw the tokens of their application, and retire it. */
+            Optional<List<String>> own();
+
+            /** The profiles that an owner may give to a token. All these roles may read their values. */
+            @WithDefault("prod")
+            List<String> profiles();
+        }
+
         interface Prefix {
             /** The roles that may read the properties below this prefix. */
             Optional<List<String>> read();
@@ -581,7 +605,8 @@ public interface RaftConfigSettings {
 
         /**
          * Whether the console and `GET /nodes/{id}/effective` show the values of other config sources, for properties that the
-         * application declares. Secrets are never shown, and values from the environment only to administrators.
+         * application declares. Secrets are never shown, and values from the environment only to administrators. A follower
+         * sends such values to the members too, but none from its environment.
          */
         @WithDefault("true")
         boolean otherValues();

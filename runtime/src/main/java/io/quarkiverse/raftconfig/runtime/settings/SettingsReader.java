@@ -390,7 +390,19 @@ public final class SettingsReader {
                 "globs that begin with the name of one application, such as %orders.* or %orders.payments.*"));
     }
 
+    private void checkPatterns(String setting, Optional<List<String>> patterns) {
+        String placeholder = RaftConfigSettings.Rights.Applications.PLACEHOLDER;
+        patterns.orElse(List.of()).stream()
+                .filter(it -> !it.contains(placeholder) || it.indexOf(placeholder) != it.lastIndexOf(placeholder))
+                .forEach(it -> problem(setting, it, "roles that have " + placeholder + " once, such as team-" + placeholder));
+    }
+
     private void checkRights(RaftConfigSettings.Rights rights) {
+        checkPatterns("rights.applications.read", rights.applications().read());
+        checkPatterns("rights.applications.write", rights.applications().write());
+        checkPatterns("rights.applications.own", rights.applications().own());
+        rights.applications().profiles().stream().filter(it -> !PropertyName.isProfile(it))
+                .forEach(it -> problem("rights.applications.profiles", it, "names of profiles, such as prod,eu"));
         for (String prefix : rights.prefixes().keySet()) {
             String name = prefix.endsWith(".") ? prefix + "x" : prefix;
             if (PropertyName.problem(name) != null) {

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
@@ -209,6 +211,11 @@ public final class Shadows {
         } catch (SecurityException e) {
             return new Value(null, winner);
         }
+    }
+
+    /** The names that the config sources of the application list. */
+    public Stream<String> names() {
+        return StreamSupport.stream(config.getPropertyNames().spliterator(), false);
     }
 
     /** The value that the application would get for a name if nothing were replicated; null if there is none. */

@@ -178,9 +178,10 @@ public final class ConfigClient {
     }
 
     /** As {@link Tokens#create}. */
-    public Uni<Tokens.Created> createToken(String application, List<String> profiles, String by, @Nullable String comment,
+    public Uni<Tokens.Created> createToken(String application, List<String> profiles, boolean readsSharedSecrets, String by,
+            @Nullable String comment,
             Duration timeout) {
-        return uni(() -> new Tokens(calls).create(application, profiles, by, comment, timeout));
+        return uni(() -> new Tokens(calls).create(application, profiles, readsSharedSecrets, by, comment, timeout));
     }
 
     /** As {@link Tokens#withdraw}. */

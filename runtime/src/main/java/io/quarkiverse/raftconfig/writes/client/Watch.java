@@ -136,10 +136,6 @@ public final class Watch implements AutoCloseable {
         return client.clusterId();
     }
 
-    public String prefix() {
-        return start.prefix();
-    }
-
     /** Idempotent. */
     @Override
     public void close() {

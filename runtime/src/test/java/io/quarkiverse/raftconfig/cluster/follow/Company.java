@@ -44,8 +44,8 @@ import io.quarkiverse.raftconfig.raft.Bytes;
  */
 final class Company {
 
-    static final List<Scope> SCOPES = List.of(new Scope("orders", List.of("prod"), "0"),
-            new Scope("billing", List.of("prod", "staging"), "0"));
+    static final List<Scope> SCOPES = List.of(new Scope("orders", List.of("prod"), "0", true),
+            new Scope("billing", List.of("prod", "staging"), "0", true));
 
     /** What no holder gets. */
     private static final List<String> INTERNAL_MARKS = List.of("proposal", "%token");

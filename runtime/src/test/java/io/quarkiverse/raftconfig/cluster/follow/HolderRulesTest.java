@@ -48,7 +48,7 @@ import io.quarkiverse.raftconfig.raft.ClusterId;
 class HolderRulesTest {
 
     private static final ClusterId CLUSTER = new ClusterId(1, 1);
-    private static final Scope ORDERS = new Scope("orders", List.of("prod"), "0");
+    private static final Scope ORDERS = new Scope("orders", List.of("prod"), "0", true);
     private static final String KEY = "a".repeat(64);
     private static final Build OWN = new Build("orders", "1", List.of("orders", "prod"));
     private static final Build BILLING = new Build("billing", "1", List.of("billing", "prod"));
@@ -287,7 +287,7 @@ class HolderRulesTest {
                 change("%until+600000ms--billing.a"), change("%until+600000ms.%billing.a"), change("%orders.%billing.a"),
                 change("%token+0123456789abcdef.orders"), own.comparing(List.of(), change("%billing.a").changes()),
                 own.comparing(List.of(new Transaction.Compare("%billing.a", Expectation.value("a guess"))), List.of()),
-                own.withKey("a key"), own.withKey(new Scope("billing", List.of("prod"), "0").keyOf("a key")),
+                own.withKey("a key"), own.withKey(new Scope("billing", List.of("prod"), "0", true).keyOf("a key")),
                 new InSession(1, 1, 0, change("%billing.a")), new Rollback("", null, null, 1, ""),
                 new Rollback("", null, null, 1, "%orders"));
         followWithToken();

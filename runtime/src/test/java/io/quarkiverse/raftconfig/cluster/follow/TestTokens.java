@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.properties.state.Scope;
 record TestTokens(Encryption encryption) implements TokenAuthority {
 
     @Override
-    public Issued issue(String application, List<String> profiles) {
+    public Issued issue(String application, List<String> profiles, boolean readsSharedSecrets) {
         throw new UnsupportedOperationException();
     }
 

@@ -21,6 +21,8 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
     enum Name {
         PLAIN("shop.limit"),
         SECRET("shop.password"),
+        /** Secret only because an earlier write had {@code secret=true}. */
+        MARKED("shop.pin"),
         LIST_ELEMENT("shop.sizes[1]"),
         WITH_PROFILE("%prod.shop.fee"),
         /** Lists of names, and the prefixes of followers, have only another name of this setting. */
@@ -37,6 +39,10 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
         /** The name by which applications read it. */
         String read() {
             return written.replaceFirst("^%\\w+\\.", "");
+        }
+
+        boolean isSecret() {
+            return this == SECRET || this == MARKED;
         }
 
         boolean isReadOn(String node) {
@@ -139,7 +145,7 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
 
     /** Whether it is an import that must leave the old value, and succeed. */
     boolean keepsOldValue() {
-        return pipeline == Pipeline.KEEPS_DRIFT || (pipeline == Pipeline.KEEPS_SECRETS && name == Name.SECRET);
+        return pipeline == Pipeline.KEEPS_DRIFT || (pipeline == Pipeline.KEEPS_SECRETS && name.isSecret());
     }
 
     static final String OLD_VALUE = "1111111";
@@ -152,12 +158,13 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
 
     /**
      * The Java API has neither imports nor durations, and a removal has no value. The level only matters for plans that a
-     * member encodes.
+     * member encodes. A marked secret needs the newest one, and differs from other secrets only in how it is recognized.
      */
     private boolean exists() {
         return !(api == Api.JAVA && (operation == Operation.IMPORT || timing == Timing.AFTER_A_DURATION))
                 && !(operation == Operation.REMOVE && value == Value.UNUSABLE)
                 && (pipeline == Pipeline.NONE || (operation == Operation.IMPORT && timing == Timing.NOW))
+                && (name != Name.MARKED || (level == Level.NEWEST && value == Value.USABLE))
                 && (level == Level.NEWEST || (timing != Timing.NOW && through == Through.MEMBER));
     }
 

@@ -52,15 +52,15 @@ class CombinationsTest {
         ONLY_MEMBERS_BEGIN_TRIALS(422, "on a member", it -> it.through() == FOLLOWER && it.safeguard() == TRIED),
         ONLY_MEMBERS_TAKE_PROPOSALS(409, "to a member", it -> it.through() == FOLLOWER && needsApproval(it)),
         AN_OBJECTION_ENDS_A_TRIAL(422, "orders-follower: can't read",
-                it -> it.value() == UNUSABLE && it.name() == SECRET && it.safeguard() == TRIED),
+                it -> it.value() == UNUSABLE && it.name().isSecret() && it.safeguard() == TRIED),
         // followers.md
         FOLLOWERS_WRITE_NO_SECRETS(422, "can't write secrets",
-                it -> it.through() == FOLLOWER && it.name() == SECRET && sendsValue(it)),
+                it -> it.through() == FOLLOWER && it.name().isSecret() && sendsValue(it)),
         // checks.md
         ONLY_MEMBERS_KNOW_WHAT_OTHERS_USE(422, "through a member",
                 it -> it.through() == FOLLOWER && it.name() == Name.OWN_OF_FOLLOWER && it.pipeline() == Pipeline.GUARDED),
         OTHER_APPLICATIONS_CHECK_ALL_BUT_SECRETS(422, "application orders",
-                it -> it.value() == UNUSABLE && it.name() != SECRET);
+                it -> it.value() == UNUSABLE && !it.name().isSecret());
 
         private final int status;
         private final String reason;
@@ -136,6 +136,10 @@ class CombinationsTest {
     private static void assertRejectedOrMade(Combination write) {
         List<Rule> rules = Rule.rejecting(write);
         try {
+            if (write.name() == Name.OWN_OF_FOLLOWER && write.api() == HTTP) {
+                assertThat(new Scenario(write).outcome(true)).as("the outcome with application=orders")
+                        .isEqualTo(new Scenario(write).outcome(false));
+            }
             Scenario scenario = new Scenario(write);
             if (write.keepsOldValue()) {
                 scenario.keep();

@@ -70,6 +70,19 @@ final class Exchange {
         return new Exchange("GET", path);
     }
 
+    static Exchange put(String name, Object value) {
+        return new Exchange("PUT", "properties/" + name).body("text/plain", value.toString());
+    }
+
+    /** Without the trial or approval that the name may need. */
+    Exchange inEmergency() {
+        return query("trial", "none").query("approval", "none").query("comment", "emergency");
+    }
+
+    boolean isWatch() {
+        return path.equals("watch");
+    }
+
     /** The paths of all routes that read, with their variables, such as <code>properties/{name}</code>. */
     static List<String> readRoutes() {
         return ROUTES.stream().filter(it -> it.method().equals("GET")).map(Route::template).sorted().toList();

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -50,7 +51,7 @@ record Inspection(Installation installation, Name name) {
     /** A client of the HTTP API gets no internal name, and no value of a secret. */
     void assertHarmless(Object what, Answer answer) {
         assertNoInternalName(what, answer);
-        if (name == Name.SECRET) {
+        if (name.isSecret()) {
             assertThat(answer.toString()).as("%s", what).doesNotContain(VALUES);
         }
     }
@@ -86,7 +87,7 @@ record Inspection(Installation installation, Name name) {
             assertThat(snapshots).allMatch(it -> it.get(internal).isEmpty());
             assertThat(node.config().getOptionalValue(internal, String.class)).isEmpty();
         }
-        if (name == Name.SECRET) {
+        if (name.isSecret()) {
             assertThat(node.stored().values()).as("what %s stores", node.id()).doesNotContainAnyElementsOf(VALUES);
         }
     }
@@ -121,12 +122,7 @@ record Inspection(Installation installation, Name name) {
         long revision = installation.revision();
         for (String route : Exchange.readRoutes()) {
             for (Exchange request : requests(route, node, revision)) {
-                Exchange.Connection connection = request.send(node.api(), installation.time());
-                if (route.equals("watch")) {
-                    installation.time().passMillis(WATCH_MILLIS);
-                    connection.close();
-                }
-                Answer answer = installation.get(connection.answer());
+                Answer answer = read(node, request);
                 // The property may be removed, a label may have none, and a follower knows no members.
                 boolean mayFail = route.startsWith("properties/") || route.matches("spring-.*\\{label}")
                         || !node.id().equals(installation.member().id());
@@ -160,11 +156,41 @@ record Inspection(Installation installation, Name name) {
         };
     }
 
+    /** For a name of {@code orders}: each read has the same answer with {@code application} as with the stored names. */
+    void assertSameWithApplication() {
+        WiredNode node = installation.member();
+        for (String path : List.of("properties", "revisions", "revisions/" + installation.revision(), "diff", "watch", "plans",
+                "proposals", "nodes/" + node.id() + "/effective")) {
+            UnaryOperator<Exchange> completed = it -> path.equals("diff") || path.equals("watch") ? it.query("from", 0) : it;
+            assertSame(node, completed.apply(Exchange.get(path)),
+                    completed.apply(Exchange.get(path)).query("prefix", "%orders."));
+        }
+        for (String path : List.of("", "/history")) {
+            assertSame(node, Exchange.get("properties/" + name.read() + path),
+                    Exchange.get("properties/" + name.written + path));
+        }
+    }
+
+    private void assertSame(WiredNode node, Exchange relative, Exchange stored) {
+        Answer expected = read(node, stored);
+        assertThat(expected.status()).as("%s: %s", stored, expected).isIn(200, 404);
+        assertThat(read(node, relative.query("application", "orders"))).as("%s", relative).isEqualTo(expected);
+    }
+
+    private Answer read(WiredNode node, Exchange request) {
+        Exchange.Connection connection = request.send(node.api(), installation.time());
+        if (request.isWatch()) {
+            installation.time().passMillis(WATCH_MILLIS);
+            connection.close();
+        }
+        return installation.get(connection.answer());
+    }
+
     /** The restored cluster shows the same, and makes the same changes at the same times. */
     private void assertBackupRestores(@Nullable String value, List<Expected> later) {
         WiredNode member = installation.member();
         Answer backup = installation.send(member, Exchange.get("backup"));
-        if (name == Name.SECRET) {
+        if (name.isSecret()) {
             assertThat(backup.toString()).as("the backup").doesNotContain(VALUES);
         }
 

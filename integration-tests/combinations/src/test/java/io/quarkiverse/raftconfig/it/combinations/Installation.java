@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.it.combinations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,6 +156,25 @@ final class Installation {
         ApplicationToken token = ApplicationToken
                 .parse(json(leader(), new Exchange("POST", "applications/orders/tokens")).get("token").textValue());
         return follow(deployment("orders", Integer.class, List.of()), feed.withToken(token.key(), sent), token);
+    }
+
+    /** As {@link #startOrdersWithItsToken}, with a token that its owner has made. */
+    WiredNode startOrdersWithTokenOfOwner(Consumer<byte[]> sent) {
+        ApplicationToken token = ApplicationToken.parse(
+                get(leader().client().createToken("orders", List.of("prod"), false, "ann", null, Duration.ofSeconds(5)))
+                        .text());
+        return follow(deployment("orders", Integer.class, List.of()), feed.withToken(token.key(), sent), token);
+    }
+
+    /** @param follower has a token */
+    void stop(WiredNode follower) {
+        get(((FollowerNode) follower.node()).stop(TIMEOUT_MILLIS));
+        nodes.remove(follower.id());
+        time().passMillis(SETTLE_MILLIS);
+    }
+
+    void crash(WiredNode member) {
+        cluster.crash(new NodeId(member.id()));
     }
 
     private WiredNode follow(Deployment deployment) {

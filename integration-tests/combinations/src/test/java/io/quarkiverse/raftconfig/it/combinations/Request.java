@@ -15,7 +15,6 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Api;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Attempts;
-import io.quarkiverse.raftconfig.it.combinations.Combination.Name;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Operation;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Pipeline;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
@@ -61,7 +60,7 @@ final class Request {
     }
 
     CompletableFuture<Answer> send(WiredNode to, VirtualTime time) {
-        return write.api() == Api.HTTP ? overHttp().send(to.api(), time).answer()
+        return write.api() == Api.HTTP ? overHttp(write.name().written).send(to.api(), time).answer()
                 : Uni.createFrom().deferred(() -> inJava(to.store()))
                         .map(result -> answer(200, "{\"result\": " + result + "}"))
                         .onFailure(IllegalArgumentException.class).recoverWithItem(it -> answer(400, it.getMessage()))
@@ -78,14 +77,25 @@ final class Request {
         return common(new Exchange("POST", "proposals/" + proposal + "/approval").by("ben"));
     }
 
-    private Exchange overHttp() {
-        String name = write.name().written;
+    /** For a name of {@code orders}: with the parameter {@code application}, or else with the stored name. */
+    Exchange ofApplication(boolean withParameter) {
+        if (withParameter) {
+            return overHttp(write.name().read()).query("application", "orders");
+        }
+        Exchange request = overHttp(write.name().written);
+        return write.operation() == Operation.IMPORT && write.pipeline() != Pipeline.GUARDED
+                ? request.query("prefix", "%orders.")
+                : request;
+    }
+
+    private Exchange overHttp(String name) {
         String value = write.value().text;
         Exchange request = common(switch (write.operation()) {
             case PUT -> new Exchange("PUT", "properties/" + name).body("text/plain", value);
             case REMOVE -> new Exchange("DELETE", "properties/" + name);
             case PATCH -> new Exchange("PATCH", "properties").body("application/merge-patch+json",
-                    "{\"" + name + "\": \"" + value + "\", \"" + ABSENT + "\": null}");
+                    "{\"" + name + "\": \"" + value + "\", \"" + (name.startsWith("%orders.") ? "%orders." : "") + ABSENT
+                            + "\": null}");
             case IMPORT -> new Exchange("POST", "import").body("text/plain", name + "=" + value);
             case ROLLBACK -> new Exchange("POST", "rollbacks").body("application/json",
                     "{\"toRevision\": " + toRevision + ", \"prefix\": \"" + name + "\"}");
@@ -96,7 +106,7 @@ final class Request {
             if (write.pipeline() == Pipeline.GUARDED) {
                 request.query("prefix", name);
             }
-        } else if (write.name() == Name.SECRET) {
+        } else if (write.name().isSecret()) {
             request.header("If-Match", "*");
         }
         if (write.timing().beginsLater()) {

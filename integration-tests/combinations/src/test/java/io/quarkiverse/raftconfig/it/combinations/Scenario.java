@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Attempts;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
+import io.quarkiverse.raftconfig.it.combinations.Combination.Name;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Through;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Timing;
@@ -55,6 +56,9 @@ final class Scenario {
         this.installation = new Installation(write.safeguard(), write.level());
         ReactiveConfigStore store = installation.leader().store();
         installation.get(store.put("shop.sizes[0]", "1"));
+        if (write.name() == Name.MARKED) {
+            installation.json(installation.leader(), Exchange.put(write.name().written, 1).query("secret", true).inEmergency());
+        }
         long toRevision = installation.get(store.put(write.name().written, write.value().text)).revision();
         long revision = installation.get(store.put(write.name().written, OLD_VALUE)).revision();
         installation.startOrders();
@@ -62,6 +66,26 @@ final class Scenario {
         this.request = new Request(write, installation.now(), revision, toRevision);
         this.timeline = new Timeline(installation, write.name().read(), write.name()::isReadOn);
         this.inspection = new Inspection(installation, write.name());
+    }
+
+    /** Sends the write, approves it if necessary, and returns the answers and what is stored afterwards. */
+    List<Object> outcome(boolean withApplication) {
+        Exchange exchange = request.ofApplication(withApplication);
+        Answer answer = installation.send(node(), exchange);
+        List<Object> outcome = new ArrayList<>(List.of(answer.toString()));
+        if (answer.json().has("proposal")) {
+            Exchange approval = request.approval(answer.json().at("/proposal/revision").longValue());
+            outcome.add(
+                    installation.send(node(), withApplication ? approval.query("application", "orders") : approval).toString());
+        }
+        if (write.attempts() == Attempts.RETRIED) {
+            outcome.add(installation.send(node(), request.ofApplication(!withApplication)).toString());
+        }
+        if (withApplication) {
+            inspection.assertSameWithApplication();
+        }
+        outcome.add(installation.leader().stored());
+        return outcome;
     }
 
     /** Sends a write that must fail, and change nothing. */

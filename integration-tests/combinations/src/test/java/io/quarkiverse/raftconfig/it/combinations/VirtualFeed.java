@@ -38,10 +38,17 @@ class VirtualFeed implements FeedTransport {
 
     /** For a follower with this token. {@code sent} gets all that the member sends to it. */
     FeedTransport withToken(String key, Consumer<byte[]> sent) {
+        List<FeedLink> links = new ArrayList<>();
         return new VirtualFeed(time) {
             @Override
             public CompletionStage<FeedLink> dial(String address) {
-                return VirtualFeed.this.dial(key, sent);
+                return VirtualFeed.this.dial(key, sent).whenComplete((link, failure) -> links.add(link));
+            }
+
+            @Override
+            public CompletionStage<Void> close() {
+                links.forEach(FeedLink::close);
+                return super.close();
             }
         };
     }

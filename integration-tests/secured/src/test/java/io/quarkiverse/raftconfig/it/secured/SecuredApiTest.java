@@ -69,6 +69,7 @@ class SecuredApiTest {
             GET /nodes/{id}/status            -                                                  401 403 404 404 404 404
             GET /nodes/{id}/effective         -                                                  401 403 404 403 404 404
             GET /applications                 -                                                  401 403 200 200 200 200
+            DELETE /applications/{application}  -                                                401 403 403 403 403 404
             GET /applications/{application}/schema  -                                            401 403 404 403 404 404
             GET /applications/{application}/effective  -                                         401 403 404 403 404 404
             GET /applications/{application}/tokens  -                                            401 403 403 403 403 200
@@ -165,11 +166,11 @@ class SecuredApiTest {
         assertThat(console.get(basic("guest"), "/v1/caller").text())
                 .isEqualTo(
                         "{\"name\":\"guest\",\"authenticated\":true,\"read\":[],\"write\":[],\"readable\":[],\"writable\":[],"
-                                + "\"admin\":false,\"approves\":false}");
+                                + "\"admin\":false,\"approves\":false,\"applications\":[]}");
         assertThat(console.get(SELLER, "/v1/caller").text())
                 .isEqualTo(
                         "{\"name\":\"seller\",\"authenticated\":true,\"read\":[\"pricing.\"],\"write\":[\"pricing.\"],"
-                                + "\"readable\":[\"pricing.\"],\"writable\":[\"pricing.\"],\"admin\":false,\"approves\":true}");
+                                + "\"readable\":[\"pricing.\"],\"writable\":[\"pricing.\"],\"admin\":false,\"approves\":true,\"applications\":[]}");
     }
 
     @Test

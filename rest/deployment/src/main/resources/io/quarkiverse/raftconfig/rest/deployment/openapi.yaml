@@ -18,7 +18,8 @@ info:
 
     With `quarkus.raft-config.rest.security=required`, the default in production, callers authenticate as in the rest of the
     application. They need the right `read` for each property that a response shows or a request compares, `write` for each property
-    that a request can change, and `admin` to change members and log levels, for other cluster operations, tokens and backups. To read the
+    that a request can change, `own` for the tokens and the retirement of an application, and `admin` to change members and log
+    levels, for other cluster operations and backups. A team can get the right for its own log levels. To read the
     status, the members or the schema, any one of these rights is enough.
 
 
@@ -53,6 +54,7 @@ paths:
         All pages of one list show the same revision, even if properties change in the meantime. To get the next page, follow `Link`,
         or send `next` as `after`. The ETag is the revision of the store.
       parameters:
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigPrefix'
         - $ref: '#/components/parameters/RaftConfigLimit'
         - $ref: '#/components/parameters/RaftConfigAfter'
@@ -93,6 +95,8 @@ paths:
         A merge patch (RFC 7396): a string sets a property, `null` removes it. All changes are made as one revision, or none is. With
         `If-Match`, only if the store is at that revision.
       parameters:
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
+        - $ref: '#/components/parameters/RaftConfigSecret'
         - $ref: '#/components/parameters/RaftConfigAt'
         - $ref: '#/components/parameters/RaftConfigUntil'
         - $ref: '#/components/parameters/RaftConfigDryRun'
@@ -166,6 +170,7 @@ paths:
         `"masked": true`.
       parameters:
         - $ref: '#/components/parameters/RaftConfigName'
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigRevision'
         - $ref: '#/components/parameters/RaftConfigConsistency'
         - $ref: '#/components/parameters/RaftConfigMinRevision'
@@ -204,6 +209,8 @@ paths:
       description: To replace an existing secret, send `If-Match`.
       parameters:
         - $ref: '#/components/parameters/RaftConfigName'
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
+        - $ref: '#/components/parameters/RaftConfigSecret'
         - $ref: '#/components/parameters/RaftConfigAt'
         - $ref: '#/components/parameters/RaftConfigUntil'
         - $ref: '#/components/parameters/RaftConfigDryRun'
@@ -284,6 +291,7 @@ paths:
       description: The application then uses the value that it was deployed with.
       parameters:
         - $ref: '#/components/parameters/RaftConfigName'
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigAt'
         - $ref: '#/components/parameters/RaftConfigUntil'
         - $ref: '#/components/parameters/RaftConfigDryRun'
@@ -348,6 +356,7 @@ paths:
         does not have the revision to continue from, because it was restored. The id of an event is a revision: send it to continue, on
         any node.
       parameters:
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - name: from
           in: query
           description: Send the changes after this revision, without a snapshot. 0 sends all changes.
@@ -393,6 +402,7 @@ paths:
       summary: List planned changes
       description: Lists what begins or ends by itself, by time, and what the leader has dropped. See the parameters `at` and `until` of writes.
       parameters:
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigPrefix'
         - $ref: '#/components/parameters/RaftConfigConsistency'
         - $ref: '#/components/parameters/RaftConfigMinRevision'
@@ -425,6 +435,7 @@ paths:
       description: The property keeps its present value.
       parameters:
         - $ref: '#/components/parameters/RaftConfigName'
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigDryRun'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
@@ -461,6 +472,8 @@ paths:
       description: >-
         Lists the newest proposal first, if the caller may read all of its properties. A write of properties in `names.approval` makes one.
       parameters:
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
+        - $ref: '#/components/parameters/RaftConfigPrefix'
         - $ref: '#/components/parameters/RaftConfigConsistency'
         - $ref: '#/components/parameters/RaftConfigMinRevision'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -492,6 +505,7 @@ paths:
       description: Its author withdraws it. Others who may write its properties reject it, with `comment`.
       parameters:
         - $ref: '#/components/parameters/RaftConfigProposal'
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigDryRun'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -530,6 +544,7 @@ paths:
         A dry run has no trial.
       parameters:
         - $ref: '#/components/parameters/RaftConfigProposal'
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigDryRun'
         - $ref: '#/components/parameters/RaftConfigAwait'
         - $ref: '#/components/parameters/RaftConfigLeaveOut'
@@ -582,6 +597,7 @@ paths:
       description: Lists the newest revision first, also of a removed property. For a secret it shows the changes, but no values.
       parameters:
         - $ref: '#/components/parameters/RaftConfigName'
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigLimit'
         - $ref: '#/components/parameters/RaftConfigAfter'
         - $ref: '#/components/parameters/RaftConfigConsistency'
@@ -615,6 +631,7 @@ paths:
       summary: List revisions
       description: Lists the newest first. With `prefix`, only changes to names that begin with it.
       parameters:
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - name: by
           in: query
           description: Only changes by users whose name has this part, in upper or lower case.
@@ -664,6 +681,8 @@ paths:
           required: true
           description: The number of the revision.
           schema: {type: integer, format: int64, minimum: 1}
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
+        - $ref: '#/components/parameters/RaftConfigPrefix'
         - $ref: '#/components/parameters/RaftConfigConsistency'
         - $ref: '#/components/parameters/RaftConfigMinRevision'
         - $ref: '#/components/parameters/RaftConfigTimeout'
@@ -695,6 +714,7 @@ paths:
       operationId: raftConfigDiff
       summary: Compare two revisions
       parameters:
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - name: from
           in: query
           required: true
@@ -738,6 +758,7 @@ paths:
       description: >-
         Restores all properties, or those with a prefix, as a new revision. To restore the value of a secret, send `If-Match`.
       parameters:
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigApproval'
         - $ref: '#/components/parameters/RaftConfigComment'
         - $ref: '#/components/parameters/RaftConfigDryRun'
@@ -800,6 +821,8 @@ paths:
         If all conditions in `compare` hold, the changes in `success` are made, otherwise those in `failure`; as one revision, or none
         of them. Both cases return 200.
       parameters:
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
+        - $ref: '#/components/parameters/RaftConfigSecret'
         - $ref: '#/components/parameters/RaftConfigDryRun'
         - $ref: '#/components/parameters/RaftConfigAwait'
         - $ref: '#/components/parameters/RaftConfigTrial'
@@ -1314,6 +1337,7 @@ paths:
         it forwards the request to the node.
       parameters:
         - $ref: '#/components/parameters/RaftConfigMemberId'
+        - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigPrefix'
         - $ref: '#/components/parameters/RaftConfigLimit'
         - $ref: '#/components/parameters/RaftConfigAfter'
@@ -1367,6 +1391,49 @@ paths:
       x-codeSamples:
         - lang: Shell
           source: curl "$API/applications"
+
+  /applications/{application}:
+    delete:
+      tags: ["Raft Config: properties"]
+      operationId: raftConfigRetireApplication
+      summary: Retire an application
+      description: >-
+        Removes its properties, secrets, plans, proposals and tokens in one revision. The history remains. It needs the right `own`. The
+        response is 409 while an instance runs, and if a member does not answer. If one of its properties needs an approval, the whole
+        retirement becomes a proposal.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigTokenApplication'
+        - $ref: '#/components/parameters/RaftConfigDryRun'
+        - $ref: '#/components/parameters/RaftConfigApproval'
+        - $ref: '#/components/parameters/RaftConfigComment'
+        - $ref: '#/components/parameters/RaftConfigStoreSeen'
+        - $ref: '#/components/parameters/RaftConfigTimeout'
+      responses:
+        '200':
+          description: What was removed, or would be.
+          headers:
+            ETag: {$ref: '#/components/headers/RaftConfigStoreTag'}
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RaftConfigRetired'}}
+        '202': {$ref: '#/components/responses/RaftConfigProposed'}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '412': {$ref: '#/components/responses/RaftConfigRevisionMismatch'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+        '504': {$ref: '#/components/responses/RaftConfigOutcomeUnknown'}
+        '507': {$ref: '#/components/responses/RaftConfigStoreFull'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl -X DELETE "$API/applications/orders?dryRun=true"
 
   /applications/{application}/schema:
     get:
@@ -1457,7 +1524,9 @@ paths:
               properties:
                 profiles:
                   type: array
-                  description: All profiles with which the application runs, together up to 100 characters. The default is `["prod"]`.
+                  description: >-
+                    All profiles with which the application runs, together up to 100 characters. The default is `["prod"]`. An owner can only
+                    choose among `rights.applications.profiles`, and gets all of these by default if `prod` is not one of them.
                   minItems: 1
                   items: {type: string}
                 comment: {type: string, description: What the token is for. The history shows it too.}
@@ -2006,6 +2075,20 @@ components:
       description: Only names that begin with this, after their profile. Commas separate up to 20 prefixes. `(_)` stands for a slash.
       schema: {type: string, maxLength: 255}
     RaftConfigPrefix: {name: prefix, in: query, description: Only names that begin with this., schema: {type: string, maxLength: 255}}
+    RaftConfigOfApplication:
+      name: application
+      in: query
+      description: >-
+        Makes the request about the own properties of this application: with `orders`, the name or prefix `x` stands for `%orders.x`.
+        The response has the stored names. It can't be `prod`, `dev` or `test`.
+      schema: {type: string, pattern: '^[A-Za-z0-9_-]{1,63}$'}
+    RaftConfigSecret:
+      name: secret
+      in: query
+      description: >-
+        With `true`, the values of this request are stored encrypted. Their properties are secret until they are removed, whatever later
+        writes say. It needs `secrets.key`, and raises the feature level to 7.
+      schema: {type: boolean, default: false}
     RaftConfigLimit:
       name: limit
       in: query
@@ -2514,9 +2597,23 @@ components:
           type: array
           description: The members that have not answered. Their followers are not counted.
           items: {type: string}
+    RaftConfigRetired:
+      type: object
+      required: [application, revision, changes, plans, proposals, tokens, historyRemains, note]
+      properties:
+        application: {type: string}
+        revision: {type: integer, format: int64, description: The revision that has retired it.}
+        changes: {type: array, description: Its properties., items: {$ref: '#/components/schemas/RaftConfigChange'}}
+        plans: {type: array, items: {$ref: '#/components/schemas/RaftConfigPlanned'}}
+        proposals: {type: array, description: Their revisions., items: {type: integer, format: int64}}
+        tokens: {type: array, items: {$ref: '#/components/schemas/RaftConfigToken'}}
+        historyRemains: {type: boolean, description: Always `true`.}
+        note: {type: string, description: What remains.}
+        needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
+        dryRun: {type: boolean, description: '`true` if nothing was removed, otherwise missing.'}
     RaftConfigToken:
       type: object
-      required: [id, application, profiles, revision, by, at]
+      required: [id, application, profiles, readsSharedSecrets, revision, by, at]
       properties:
         id: {type: string, description: Names the token. It is not secret.}
         application: {type: string}
@@ -2525,6 +2622,12 @@ components:
         by: {type: string, description: Who has created it; empty without a login.}
         at: {type: string, format: date-time}
         comment: {type: string}
+        readsSharedSecrets: {type: boolean, description: '`false` if an owner has created it.'}
+        follow:
+          type: string
+          description: >-
+            Only when it is created. A value for `quarkus.raft-config.follow`: the hosts of the members, with the `followers.port` of this
+            one. For a single member, the host is that of the request.
         token: {type: string, description: Only when it is created. The value of `quarkus.raft-config.follow-token`.}
         sharedSecrets:
           type: array
@@ -2699,6 +2802,7 @@ components:
         begins: {type: [string, 'null'], description: 'When the change begins: a time, or a duration from the approval on.'}
         ends: {type: [string, 'null'], description: 'When the earlier values return: a time, or a duration from the begin on.'}
         outdated: {type: boolean, description: 'Whether one of its properties has changed since. Then it can only be removed.'}
+        retires: {type: string, description: The application that its approval retires. Missing in other proposals.}
         changedSince: {type: array, description: Its properties that have changed since. Missing if there are none., items: {type: string}}
         needsAdminFor:
           type: array
@@ -2847,6 +2951,20 @@ components:
       properties:
         fingerprint: {type: string, description: A SHA-256 hash in hexadecimal.}
         build: {type: string, description: 'Below `/applications`, the `id` of the build that has answered.'}
+        deployed:
+          type: array
+          description: >-
+            Below `/applications`, what one instance would use if nothing were stored: the deployed value or the default of declared
+            names and log levels. Missing if the instance has `console.other-values=false`, or an earlier version.
+          items:
+            type: object
+            required: [name, value, source, ordinal]
+            properties:
+              name: {type: string}
+              value: {type: [string, 'null']}
+              masked: {type: boolean, description: '`true` for a secret, a value from the environment, and one of more than 1,000 characters.'}
+              source: {type: string, description: The name of its config source.}
+              ordinal: {type: integer}
         declarations: {type: array, description: Sorted by name., items: {$ref: '#/components/schemas/RaftConfigDeclaration'}}
         mappings:
           type: array
@@ -3128,7 +3246,7 @@ components:
       properties:
         toRevision: {type: integer, format: int64, minimum: 0, description: The revision to restore.}
         prefix: {type: string, default: '', description: Only names that begin with this.}
-        comment: {type: [string, 'null'], description: Why the change is made., maxLength: 1024}
+        comment: {type: [string, 'null'], description: 'Why the change is made. The default is `Rollback to revision 4`.', maxLength: 1024}
     RaftConfigTransaction:
       type: object
       additionalProperties: false
@@ -3287,7 +3405,7 @@ components:
         catchUp: {$ref: '#/components/schemas/RaftConfigCatchUp'}
     RaftConfigCaller:
       type: object
-      required: [name, authenticated, read, write, readable, writable, admin, approves]
+      required: [name, authenticated, read, write, readable, writable, admin, approves, applications]
       properties:
         name: {type: string, description: Empty if unknown.}
         authenticated: {type: boolean}
@@ -3308,6 +3426,17 @@ components:
           description: 'Where the caller can log out, relative to this resource. It is missing if the application has no logout.'
         admin: {type: boolean, description: 'Whether the caller may change members and log levels, and take and restore backups.'}
         approves: {type: boolean, description: Whether the caller may approve the changes of others that they may also write.}
+        applications:
+          type: array
+          description: The applications for which a pattern in `rights.applications` gives the caller a right.
+          items:
+            type: object
+            required: [name, right]
+            properties: {name: {type: string}, right: {type: string, enum: [read, write, own]}}
+        sharedProfiles:
+          type: array
+          description: Missing without `applications`. The caller also reads the names with these profiles, and those without one.
+          items: {type: string}
     RaftConfigStatus:
       type: object
       required: [nodeId, clusterId, storageId, role, term, leader, commitIndex, lastApplied, lastLogIndex, snapshotIndex, revision,
@@ -3518,5 +3647,5 @@ components:
         currentIndex: {type: integer, format: int64, description: With `revision-mismatch` of the membership.}
         oldestRevision: {type: integer, format: int64, description: With `revision-compacted`.}
         unchecked: {type: array, description: 'With `unchecked`: the applications that have not checked the write.', items: {type: string}}
-        right: {type: string, enum: [read, write, admin], description: 'With `forbidden`: the missing right.'}
+        right: {type: string, enum: [read, write, own, admin], description: 'With `forbidden`: the missing right.'}
         prefixes: {type: array, description: 'With `forbidden`: the prefixes for which the caller has that right.', items: {type: string}}

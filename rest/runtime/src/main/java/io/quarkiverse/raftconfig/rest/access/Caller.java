@@ -38,7 +38,7 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
             return new Caller("", roles == null ? Rights.ALL : Rights.NONE, null);
         }
         return new Caller(CallerName.of(identity.getPrincipal().getName()),
-                roles == null ? Rights.ALL : roles.of(identity::hasRole), identity);
+                roles == null ? Rights.ALL : roles.of(identity::hasRole, identity.getRoles()), identity);
     }
 
     /** The caller that {@code RequestFilter} has attached; without it, one without rights. */
@@ -69,6 +69,10 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
         requireAdmin("the cluster");
     }
 
+    public void requireOwn(String application) {
+        require(Right.OWN, rights.own(application), "the application " + Checks.printable(application));
+    }
+
     public void requireRead(String name) {
         require(Right.READ, List.of(name));
     }
@@ -91,13 +95,23 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
         require(Right.READ, rights.coverAll(Right.READ, prefix), below(prefix));
     }
 
+    /** As {@link #requireReadBelow}, but a team also gets the shared values, without those of other applications. */
+    public Selection select(String prefix) {
+        Selection selection = rights.select(prefix);
+        if (selection == null) {
+            throw forbidden(Right.READ, below(prefix));
+        }
+        return selection;
+    }
+
     public void requireWriteBelow(String prefix) {
         require(Right.WRITE, rights.coverAll(Right.WRITE, prefix), below(prefix));
     }
 
     /** @throws Problem if the right is missing for some names; it lists them */
     public void require(Right right, Collection<String> names) {
-        List<String> missing = names.stream().filter(it -> !rights.cover(right, it)).toList();
+        List<String> missing = names.stream().filter(it -> right == Right.READ ? !rights.mayRead(it) : !rights.cover(right, it))
+                .toList();
         if (!missing.isEmpty()) {
             throw forbidden(right, PropertyName.shortened(missing, name -> name));
         }
@@ -121,7 +135,8 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
 
     private Problem forbidden(Right right, String what, String why) {
         Audit.refused(name, what, "missing right: " + right);
-        return Problem.forbidden(right.toString(), what + why, right == Right.ADMIN ? List.of() : rights.below(right));
+        return Problem.forbidden(right.toString(), what + why,
+                right.compareTo(Right.WRITE) > 0 ? List.of() : rights.below(right));
     }
 
     /** Writes the outcome of {@code operation} to the audit log. */

@@ -6,6 +6,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
@@ -33,6 +34,12 @@ public final class CallerReads {
         rights.prefixes(Right.READ).forEach(view.putArray("readable")::add);
         rights.prefixes(Right.WRITE).forEach(view.putArray("writable")::add);
         view.put("admin", rights.have(Right.ADMIN)).put("approves", rights.have(Right.WRITE) && rights.approve());
+        ArrayNode applications = view.putArray("applications");
+        rights.applications().byName()
+                .forEach((name, right) -> applications.addObject().put("name", name).put("right", right.toString()));
+        if (!applications.isEmpty()) {
+            rights.applications().sharedProfiles().forEach(view.putArray("sharedProfiles")::add);
+        }
         if (logout != null && caller.identity() != null) {
             // Relative, because a proxy may add a prefix to both paths.
             long depth = call.context().normalizedPath().chars().filter(c -> c == '/').count() - 1;

@@ -6,6 +6,9 @@ import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.name.LogLevel;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 
@@ -26,6 +29,8 @@ public final class Rights {
         NONE,
         READ,
         WRITE,
+        /** Makes the tokens of an application, and retires it. */
+        OWN,
         ADMIN;
 
         @Override
@@ -35,16 +40,17 @@ public final class Rights {
     }
 
     public static final Rights ALL = ofAdmin(true);
-    static final Rights NONE = new Rights(false, List.of(), List.of(), NameRules.DEFAULTS, false);
+    static final Rights NONE = new Rights(false, List.of(), List.of(), ApplicationRights.NONE, NameRules.DEFAULTS, false);
 
     private final boolean admin;
     private final SortedSet<String> readable;
     private final SortedSet<String> writable;
+    private final ApplicationRights applications;
     private final NameRules names;
     private final boolean approves;
 
     static Rights ofAdmin(boolean approves) {
-        return new Rights(true, List.of(""), List.of(""), NameRules.DEFAULTS, approves);
+        return new Rights(true, List.of(""), List.of(""), ApplicationRights.NONE, NameRules.DEFAULTS, approves);
     }
 
     /**
@@ -52,13 +58,30 @@ public final class Rights {
      * @param names know what only admins may write, whatever the prefixes are, and which names are one setting
      * @param approves whether the caller may approve changes that others propose, and that the caller may write
      */
-    Rights(boolean admin, Collection<String> readable, Collection<String> writable, NameRules names,
-            boolean approves) {
+    Rights(boolean admin, Collection<String> readable, Collection<String> writable, ApplicationRights applications,
+            NameRules names, boolean approves) {
         this.admin = admin;
         this.readable = new TreeSet<>(readable);
         this.writable = new TreeSet<>(writable);
+        applications.byName().keySet().forEach(application -> {
+            addPrefixOf(application, this.readable);
+            if (applications.have(Right.WRITE, application)) {
+                addPrefixOf(application, this.writable);
+            }
+        });
+        this.applications = applications;
         this.names = names;
         this.approves = approves;
+    }
+
+    private static void addPrefixOf(String application, SortedSet<String> prefixes) {
+        if (!prefixes.contains("")) {
+            prefixes.add(Name.withProfile(application, ""));
+        }
+    }
+
+    ApplicationRights applications() {
+        return applications;
     }
 
     public boolean approve() {
@@ -70,6 +93,7 @@ public final class Rights {
         return switch (right) {
             case NONE -> true;
             case READ, WRITE -> !prefixes(right).isEmpty();
+            case OWN -> admin || applications.byName().containsValue(Right.OWN);
             case ADMIN -> admin;
         };
     }
@@ -78,9 +102,35 @@ public final class Rights {
         return names.isCovered(name, it -> prefixes(right).stream().anyMatch(prefix -> Name.isBelow(prefix, it)));
     }
 
-    /** Whether the property is only for admins, and the caller is none. */
+    /** As {@link #cover}, with the shared values that the caller's applications read. */
+    public boolean mayRead(String name) {
+        return applications.readShared(name) || cover(Right.READ, name);
+    }
+
+    public boolean own(String application) {
+        return admin || applications.have(Right.OWN, application);
+    }
+
+    /** The names with this prefix that the caller may read; null if the caller may not list them. */
+    @Nullable
+    Selection select(String prefix) {
+        if (coverAll(Right.READ, prefix)) {
+            return new Selection(prefix, null);
+        } else if (!applications.readShared(prefix)) {
+            return null;
+        }
+        return new Selection(prefix,
+                name -> applications.readShared(name) || readable.stream().anyMatch(own -> Name.isBelow(own, name)));
+    }
+
+    /** Whether the property is only for admins, and the caller is none. A team may change its own log levels. */
     public boolean needAdminFor(String name) {
-        return !admin && names.isForAdministrators(name);
+        return !admin && names.isForAdministrators(name) && !isOwnLogLevel(name);
+    }
+
+    private boolean isOwnLogLevel(String name) {
+        String application = Name.of(name).profile();
+        return application != null && applications.have(Right.WRITE, application) && LogLevel.category(name) != null;
     }
 
     /** Whether the caller has this right for all names that begin with {@code start}, which may end within a segment. */

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.applications;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
@@ -10,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Description;
 import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
@@ -21,7 +23,6 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
-import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.cluster.Members;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
@@ -42,8 +43,23 @@ public record ApplicationReads(Node node, NameRules names) {
             if (reply.description() == null) {
                 throw noAnswer(build);
             }
-            return Responses.ok(SchemaReads.view(build.schema(), reply.description()).put("build", build.id()));
+            ObjectNode view = SchemaReads.view(build.schema(), reply.description()).put("build", build.id());
+            if (reply.description().deployed() != null) {
+                addDeployed(view.putArray("deployed"), reply.description().deployed(), build);
+            }
+            return Responses.ok(view);
         });
+    }
+
+    /** This member may know a secret that the instance does not. */
+    private void addDeployed(ArrayNode list, List<Description.Deployed> deployed, Build build) {
+        Predicate<String> isEncrypted = node.state().visible().encryptedNames();
+        for (Description.Deployed each : deployed) {
+            boolean isHidden = each.value() == null || names.isSecret(each.name()) || isEncrypted.test(each.name())
+                    || build.profiles().stream().anyMatch(profile -> isEncrypted.test(Name.withProfile(profile, each.name())));
+            Views.putValue(list.addObject().put("name", each.name()), each.value(), isHidden).put("source", each.source())
+                    .put("ordinal", each.ordinal());
+        }
     }
 
     /** The values are those of this member. The instance sends none, so its environment stays private. */
@@ -59,7 +75,7 @@ public record ApplicationReads(Node node, NameRules names) {
                     .stream()
                     .filter(it -> build.mayRead(Name.of(it.name()).profile())
                             && Name.of(it.name()).withoutProfile().startsWith(prefix))
-                    .filter(it -> rights.cover(Right.READ, it.name())).limit(limit + 1L).toList();
+                    .filter(it -> rights.mayRead(it.name())).limit(limit + 1L).toList();
             List<Property> page = found.subList(0, Math.min(found.size(), limit));
             return ask(build, Inquiry.ofUsage(state.revision(), page.stream().map(Property::name))).map(reply -> {
                 ObjectNode view = view(build, state.revision(), page, reply.verdict());

@@ -1,7 +1,9 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response;
@@ -20,7 +22,10 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.PropertyValue;
 import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.cluster.Members;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
@@ -35,30 +40,34 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
 /** Creates, lists and withdraws the tokens with which one application follows. */
-public record ApplicationTokens(Node node, ConfigClient client) {
+public record ApplicationTokens(Node node, ConfigClient client, TokenSettings settings) {
 
     /** An instance announces its profiles in one short text. */
     private static final int PROFILES_LENGTH_MAX = 100;
+    /** No limit of an application counts its tokens. */
+    private static final int TOKENS_OF_OWNER_MAX = 20;
 
     /** Handles {@code {"profiles": ["staging"], "comment": "..."}}. Both fields are optional, and so is the body. */
     public Uni<ResponseBuilder> create(Call call, String application) {
-        Caller caller = begin(call, application);
+        Caller caller = requireOwner(call, application, node);
         boolean wantsText = call.wantsOnlyText();
         if (!wantsText) {
             MediaTypes.accepted(call.headers(), MediaTypes.JSON);
         }
         ObjectNode body = call.body().length == 0 ? Json.object() : call.json();
         call.checks().knownFields(body, "", "profiles", "comment");
-        List<String> profiles = profiles(body.get("profiles"), call.checks());
+        boolean isAdmin = caller.rights().have(Right.ADMIN);
+        List<String> allowed = settings.profilesOfOwners();
+        List<String> profiles = profiles(body.get("profiles"), isAdmin || allowed.contains("prod") ? List.of("prod") : allowed,
+                call.checks());
+        if (!isAdmin) {
+            call.checks().throwIfInvalid();
+            limitOwner(caller, application, profiles);
+        }
         profiles.stream().filter(profile -> !profile.equals(application) && isApplication(profile))
                 .forEach(profile -> call.checks().addViolation("profiles", "must not have " + profile
                         + ", which is another application. The token would read its properties and secrets"));
-        client.state().tokens().stream()
-                .filter(it -> !it.scope().application().equals(application) && it.scope().profiles().contains(application))
-                .findFirst()
-                .ifPresent(it -> call.checks().addViolation("application", "is a profile of the token " + it.id() + " of "
-                        + it.scope().application()
-                        + ", which would read its properties and secrets. Choose another name, or withdraw that token"));
+        rejectProfile(call, application, client.state());
         String comment = call.checks().comment(body);
         if (comment != null && !PropertyValue.isUnicode(comment)) {
             call.checks().addViolation("comment", "must be Unicode text");
@@ -67,14 +76,34 @@ public record ApplicationTokens(Node node, ConfigClient client) {
         call.throwIfInvalid();
         return caller.audited("create a token of " + application,
                 created -> "create the token " + created.token().id() + " of " + application,
-                client.createToken(application, profiles, caller.name(), comment, timeout.left()))
+                client.createToken(application, profiles, isAdmin, caller.name(), comment, timeout.left()))
                 .map(created -> wantsText ? Response.status(201).entity(created.text()).type(MediaTypes.TEXT)
-                        : Responses.ok(view(created)).status(201));
+                        : Responses.ok(view(created, call)).status(201));
     }
 
-    private static List<String> profiles(@Nullable JsonNode given, Checks checks) {
+    /** An application and a profile are stored alike. */
+    static void rejectProfile(Call call, String application, VisibleState state) {
+        state.tokens().stream().filter(it -> it.scope().sharesProfile(application)).findFirst()
+                .ifPresent(it -> call.checks().addViolation("application", "is a profile of the token " + it.id() + " of "
+                        + it.scope().application()
+                        + ", which would read its properties and secrets. Choose another name, or withdraw that token"));
+    }
+
+    private void limitOwner(Caller caller, String application, List<String> profiles) {
+        if (!settings.profilesOfOwners().containsAll(profiles)) {
+            throw caller.forbidden(Right.ADMIN,
+                    "a token with other profiles than " + String.join(", ", settings.profilesOfOwners())
+                            + " (quarkus.raft-config.rights.applications.profiles)");
+        } else if (client.state().tokens().stream().filter(it -> it.scope().application().equals(application))
+                .count() >= TOKENS_OF_OWNER_MAX) {
+            throw Problem.conflict("The application " + application + " has " + TOKENS_OF_OWNER_MAX
+                    + " tokens. Withdraw one that is not in use");
+        }
+    }
+
+    private static List<String> profiles(@Nullable JsonNode given, List<String> usual, Checks checks) {
         if (given == null || given.isNull()) {
-            return List.of("prod");
+            return usual;
         }
         List<String> profiles = new ArrayList<>();
         given.forEach(it -> profiles.add(it.isTextual() ? it.textValue() : ""));
@@ -93,18 +122,31 @@ public record ApplicationTokens(Node node, ConfigClient client) {
     }
 
     /** With the secrets that the holder reads although they are not its own. */
-    private ObjectNode view(Tokens.Created created) {
+    private ObjectNode view(Tokens.Created created, Call call) {
         Scope scope = created.token().scope();
         ObjectNode view = Views.token(created.token()).put("token", created.text());
+        if (settings.followersPort() > 0) {
+            view.put("follow", follow(call));
+        }
         ArrayNode shared = view.putArray("sharedSecrets");
         client.state().table().properties().values().stream()
-                .filter(it -> scope.covers(it.name()) && !scope.owns(it.name()) && client.validator().encryption().isSecret(it))
+                .filter(it -> scope.readsSharedSecrets() && scope.covers(it.name()) && !scope.owns(it.name())
+                        && client.validator().encryption().isSecret(it))
                 .forEach(it -> shared.add(it.name()));
         return view;
     }
 
+    /** The hosts of the members, with the port of this one. A single member has no address but that of the request. */
+    private String follow(Call call) {
+        Collection<String> members = node.status().membership().addresses().values();
+        Stream<String> hosts = members.size() > 1 ? members.stream().map(it -> HostAndPort.parse(it).host())
+                : Stream.of(call.host());
+        return hosts.map(host -> new HostAndPort(host, settings.followersPort()).toString()).distinct()
+                .collect(Collectors.joining(","));
+    }
+
     public Uni<ResponseBuilder> list(Call call, String application) {
-        begin(call, application);
+        requireOwner(call, application, node);
         return client.read(call.readOptions()).flatMap(state -> AllInstances.of(node).map(running -> {
             ObjectNode view = Json.object().put("revision", state.revision());
             ArrayNode list = view.putArray("tokens");
@@ -132,7 +174,7 @@ public record ApplicationTokens(Node node, ConfigClient client) {
     }
 
     public Uni<ResponseBuilder> withdraw(Call call, String application, String id) {
-        Caller caller = begin(call, application);
+        Caller caller = requireOwner(call, application, node);
         Timeout timeout = call.timeout();
         call.throwIfInvalid();
         // Somebody may send the token in place of its id.
@@ -144,11 +186,11 @@ public record ApplicationTokens(Node node, ConfigClient client) {
                 .map(revision -> Responses.ok(Json.object().put("id", id).put("revision", revision)));
     }
 
-    private Caller begin(Call call, String application) {
+    static Caller requireOwner(Call call, String application, Node node) {
         Caller caller = Caller.of(call);
-        caller.requireAdmin();
+        caller.requireOwn(application);
         Members.requireMember(node);
-        if (!PropertyName.canNameApplication(application)) {
+        if (!Scope.isPossibleApplication(application)) {
             call.checks().addViolation("application",
                     "must have " + PropertyName.APPLICATION_FORM + ", and not be prod, dev or test");
         }

@@ -72,7 +72,7 @@ public final class EffectiveReads {
     }
 
     public Uni<ResponseBuilder> read(Call call, String id) {
-        String prefix = call.prefix();
+        String prefix = call.storedPrefix();
         int limit = call.limit();
         Cursor cursor = call.cursor();
         Caller.of(call).requireReadBelow(prefix);

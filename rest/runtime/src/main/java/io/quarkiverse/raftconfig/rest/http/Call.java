@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
+import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
@@ -25,6 +26,8 @@ import io.vertx.ext.web.RoutingContext;
  */
 public final class Call {
     private static final Pattern LIMIT = Pattern.compile("[1-9][0-9]{0,2}|1000");
+
+    private static final String APPLICATION = "application";
 
     private final UriInfo uri;
     private final HttpHeaders headers;
@@ -58,6 +61,11 @@ public final class Call {
     /** Collects what is invalid in the request. */
     public Checks checks() {
         return checks;
+    }
+
+    /** By which the client has reached this server. */
+    public String host() {
+        return Objects.requireNonNullElse(uri.getRequestUri().getHost(), "localhost");
     }
 
     /** The path on this server, encoded. */
@@ -113,6 +121,32 @@ public final class Call {
     /** Of names; empty if missing. */
     public String prefix() {
         return checks.limited("prefix", Objects.requireNonNullElse(get("prefix"), ""), PropertyName.BYTES_MAX);
+    }
+
+    /** The parameter with which the names of a request are those that one application reads; null if missing. */
+    public @Nullable String application() {
+        boolean isChecked = known.contains(APPLICATION);
+        String application = get(APPLICATION);
+        if (application != null && !isChecked && !PropertyName.canNameApplication(application)) {
+            checks.addViolation(APPLICATION, "must have " + PropertyName.APPLICATION_FORM + ", and not be prod, dev or test");
+        }
+        return application;
+    }
+
+    /** The stored form of a name or prefix in the request: {@code %orders.x} for {@code x} with {@code application=orders}. */
+    public String stored(String name) {
+        String application = application();
+        if (application != null && name.startsWith("%")) {
+            checks.addViolation(APPLICATION,
+                    "must not be sent with a name that has a profile, such as " + Checks.printable(name)
+                            + ". Leave out the profile");
+        }
+        return application == null ? name : Name.withProfile(application, name);
+    }
+
+    /** {@link #prefix} as it is {@link #stored}. */
+    public String storedPrefix() {
+        return stored(prefix());
     }
 
     /** The maximum number of entries in a page. */

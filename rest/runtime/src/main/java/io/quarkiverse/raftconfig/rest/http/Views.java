@@ -132,6 +132,9 @@ public final class Views {
         ObjectNode view = Json.object().put("revision", proposal.revision()).put("by", proposal.by())
                 .put("at", proposal.at().toString()).put("comment", proposal.comment()).put("trial", options.trial())
                 .put("begins", options.begins()).put("ends", options.ends()).put("outdated", !state.holds(proposal));
+        if (proposal.retires() != null) {
+            view.put("retires", proposal.retires());
+        }
         state.changedSince(proposal).forEach(name -> view.withArray("changedSince").add(name));
         proposal.names().stream().filter(rules::isForAdministrators).distinct()
                 .forEach(name -> view.withArray("needsAdminFor").add(name));
@@ -185,7 +188,8 @@ public final class Views {
     }
 
     public static long sizeBytes(PlannedChange plan, NameRules rules) {
-        String value = plan.value() == null || rules.isSecret(plan.name()) ? "" : plan.value();
+        String value = plan.value() == null || rules.isSecret(plan.name()) || EncryptedValue.isEncrypted(plan.value()) ? ""
+                : plan.value();
         return PublishedState.sizeBytes(plan.name(), value, plan.by(), plan.comment());
     }
 
@@ -201,7 +205,8 @@ public final class Views {
     public static ObjectNode token(Token token) {
         ObjectNode view = Json.object().put("id", token.id()).put("application", token.scope().application());
         token.scope().profiles().forEach(view.putArray("profiles")::add);
-        view.put("revision", token.revision()).put("by", token.by()).put("at", token.at().toString());
+        view.put("readsSharedSecrets", token.scope().readsSharedSecrets()).put("revision", token.revision())
+                .put("by", token.by()).put("at", token.at().toString());
         return token.comment() == null ? view : view.put("comment", token.comment());
     }
 }

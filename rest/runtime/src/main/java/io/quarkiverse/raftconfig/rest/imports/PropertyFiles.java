@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.access.Selection;
 import io.quarkiverse.raftconfig.rest.files.FileFormat;
 import io.quarkiverse.raftconfig.rest.files.FileValues;
 import io.quarkiverse.raftconfig.rest.files.OtherContent;
@@ -102,7 +104,7 @@ public final class PropertyFiles {
         ApplicationFile application = ApplicationFile.ofExport(call);
         String prefix = application.stored(call.prefix());
         Long revision = call.revision("revision");
-        Caller.of(call).requireReadBelow(prefix);
+        Selection selection = Caller.of(call).select(prefix);
         ReadOptions options = call.readOptions();
         FileFormat format = named != null ? FileFormat.of(named)
                 : FileFormat.of(MediaTypes.accepted(call.headers(), MediaTypes.TEXT, MediaTypes.JSON, MediaTypes.YAML));
@@ -110,16 +112,16 @@ public final class PropertyFiles {
         // With the parameter, each format has a URL of its own.
         int representation = named == null ? format.representation() : 0;
         return client.read(options).flatMap(state -> responses.large(call.context(),
-                () -> file(format, application, prefix, state.lastingAt(PropertyReads.at(revision, state).revision()),
+                () -> file(format, application, selection, state.lastingAt(PropertyReads.at(revision, state).revision()),
                         representation)));
     }
 
-    private ResponseBuilder file(FileFormat format, ApplicationFile application, String prefix, ConfigTable table,
+    private ResponseBuilder file(FileFormat format, ApplicationFile application, Selection selection, ConfigTable table,
             int representation) {
         // A list can be stored in two forms, of which the newer counts. An import would make both equally new.
         Set<String> former = shadows.inFormerForm(table.properties());
-        List<Property> properties = table.page(prefix, null, Integer.MAX_VALUE).stream()
-                .filter(it -> !former.contains(it.name())).map(application::inFile).toList();
+        List<Property> properties = table.after(selection.prefix(), null)
+                .filter(it -> selection.has(it.name()) && !former.contains(it.name())).map(application::inFile).toList();
         byte[] text = format.write(properties, name -> Views.isSecret(table.properties().get(application.stored(name)), names))
                 .getBytes(StandardCharsets.UTF_8);
         return Response.ok(text, format.type().withCharset("UTF-8")).header("ETag", ETags.of(table.revision(), representation));
@@ -163,6 +165,7 @@ public final class PropertyFiles {
      */
     private SortedMap<String, @Nullable String> read(FileFormat format, String text, ImportOptions options) {
         OtherContent.rejectText(text, format);
+        Predicate<String> isSecret = new FileSecrets(client.state().table(), names)::isSecret;
         FileValues file = format.read(text, client.validator().limits().importBytes());
         List<Build> running = options.application().running(builds.get());
         options.application().requireOneApplication(running);
@@ -173,11 +176,11 @@ public final class PropertyFiles {
         }
         SortedMap<String, @Nullable String> inFile = new TreeMap<>(file.byName());
         inFile.keySet().removeIf(it -> options.ignores(it, names));
-        SortedMap<String, @Nullable String> values = options.application().stored(inFile, names::isSecret);
+        SortedMap<String, @Nullable String> values = options.application().stored(inFile, isSecret);
         if (!options.application().namesProfiles()) {
             running.forEach(build -> requireSameValues(options, inFile, values, options.application().asReadBy(build)));
         }
-        boolean hasProperties = values.entrySet().stream().anyMatch(it -> it.getValue() != null || names.isSecret(it.getKey()));
+        boolean hasProperties = values.entrySet().stream().anyMatch(it -> it.getValue() != null || isSecret.test(it.getKey()));
         if (values.isEmpty() && !inFile.isEmpty()) {
             throw Problem.invalid("body", "has only properties for other profiles than "
                     + String.join(",", options.application().profiles()) + ". Check the parameter profile");
@@ -201,7 +204,8 @@ public final class PropertyFiles {
      */
     private void requireSameValues(ImportOptions options, SortedMap<String, @Nullable String> inFile,
             SortedMap<String, @Nullable String> imported, ApplicationFile asRead) {
-        SortedMap<String, @Nullable String> read = asRead.stored(inFile, names::isSecret);
+        SortedMap<String, @Nullable String> read = asRead.stored(inFile,
+                new FileSecrets(client.state().table(), names)::isSecret);
         List<String> different = Stream.concat(imported.keySet().stream(), read.keySet().stream()).distinct().sorted()
                 .filter(it -> !Objects.equals(imported.get(it), read.get(it)) && options.covers(it)
                         && client.validator().canStore(it))

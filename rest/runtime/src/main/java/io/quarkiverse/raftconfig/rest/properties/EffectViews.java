@@ -137,7 +137,7 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build,
             if (after == null) {
                 List<Change> changes = new ArrayList<>();
                 written.forEach((name, property) -> changes.add(new Change(name,
-                        property == null ? null : usages.names().isSecret(name) ? UNKNOWN : property.value(),
+                        property == null ? null : Views.isSecret(property, usages.names()) ? UNKNOWN : property.value(),
                         Expectation.none())));
                 after = usages.oldValues().after(changes);
             }

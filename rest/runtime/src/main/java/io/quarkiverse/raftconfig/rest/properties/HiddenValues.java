@@ -14,7 +14,6 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Rights;
-import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.runtime.source.Forms;
 import io.quarkiverse.raftconfig.runtime.source.OwnProperties;
@@ -47,6 +46,6 @@ record HiddenValues(Node node, NameRules names) {
                 .forEach(
                         shared -> Views.putValue(view.withArray("hides").addObject().put("name", shared.name()), shared.value(),
                                 names.isSecret(shared.name()) || Views.isSecret(stored.find(shared.name()), names)
-                                        || !rights.cover(Right.READ, shared.name())));
+                                        || !rights.mayRead(shared.name())));
     }
 }

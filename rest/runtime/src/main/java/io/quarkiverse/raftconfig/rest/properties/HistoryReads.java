@@ -25,6 +25,8 @@ import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights;
+import io.quarkiverse.raftconfig.rest.access.Selection;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Cursor;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -72,10 +74,11 @@ public final class HistoryReads {
     }
 
     public Uni<ResponseBuilder> revisions(Call call) {
-        String prefix = call.prefix();
+        String prefix = call.storedPrefix();
         int limit = call.limit();
         Cursor cursor = call.cursor();
-        Caller.of(call).requireReadBelow(prefix);
+        Caller caller = Caller.of(call);
+        Selection selection = caller.select(prefix);
         String by = Objects.requireNonNullElse(call.get("by"), "").toLowerCase(Locale.ROOT);
         Instant since = time(call, "since", Instant.MIN);
         Instant until = time(call, "until", Instant.MAX);
@@ -84,8 +87,8 @@ public final class HistoryReads {
             Stream<Entry> revisions = before(cursor, state.newestFirst())
                     .filter(it -> it.by().toLowerCase(Locale.ROOT).contains(by))
                     .filter(it -> !it.at().isBefore(since) && it.at().isBefore(until))
-                    .map(it -> Entry.of(it, prefix, state))
-                    .filter(it -> prefix.isEmpty() || !it.revision.changes().isEmpty() || !it.plans.isEmpty());
+                    .map(it -> Entry.of(it, selection, caller.rights(), state))
+                    .filter(it -> it.isIn(selection));
             fill(view, state, revisions, limit, entry -> view(entry, state));
             return Responses.ok(view);
         });
@@ -98,20 +101,24 @@ public final class HistoryReads {
     }
 
     public Uni<ResponseBuilder> revision(Call call, String number) {
-        Caller.of(call).requireReadBelow("");
+        Caller caller = Caller.of(call);
+        Selection selection = caller.select(call.storedPrefix());
         Long revision = call.checks().revision("revision", number);
         return client.read(call.readOptions()).map(state -> {
             Revision found = state.findRevision(Objects.requireNonNull(revision));
             if (found == null) {
                 throw noSuchRevision(revision, state);
             }
-            return Responses.ok(view(Entry.of(found, "", state), state));
+            Entry entry = Entry.of(found, selection, caller.rights(), state);
+            if (!entry.isIn(selection)) {
+                throw Problem.notFound("Revision " + revision + " has changed none of the properties that you asked for");
+            }
+            return Responses.ok(view(entry, state));
         });
     }
 
     public Uni<ResponseBuilder> diff(Call call) {
-        String prefix = call.prefix();
-        Caller.of(call).requireReadBelow(prefix);
+        Selection selection = Caller.of(call).select(call.storedPrefix());
         Long first = call.revision("from");
         Long second = call.revision("to");
         if (call.get("from") == null) {
@@ -123,7 +130,8 @@ public final class HistoryReads {
             if (Math.max(from, to) > state.revision()) {
                 throw noSuchRevision(Math.max(from, to), state);
             }
-            List<PropertyChange> changes = state.diff(from, to, prefix, names::isSecret);
+            List<PropertyChange> changes = state.diff(from, to, selection.prefix(), names::isSecret).stream()
+                    .filter(it -> selection.has(it.name())).toList();
             return Views.sizeBytes(changes, names) > Views.PAGE_BYTES
                     ? responses.large(call.context(), () -> difference(from, to, changes))
                     : Uni.createFrom().item(difference(from, to, changes));
@@ -200,15 +208,19 @@ public final class HistoryReads {
 
     /** A revision, what it has done to plans, and the proposal that it has made or ended. */
     private record Entry(Revision revision, List<PlanEvent> plans, @Nullable Proposal proposal) {
-        /** Only what concerns names with this prefix. */
-        static Entry of(Revision whole, String prefix, VisibleState state) {
-            List<PropertyChange> changes = whole.changes().stream().filter(it -> it.name().startsWith(prefix)).toList();
+        /** Only what concerns the selected names. */
+        static Entry of(Revision whole, Selection selection, Rights rights, VisibleState state) {
+            List<PropertyChange> changes = whole.changes().stream().filter(it -> selection.has(it.name())).toList();
             Proposal made = state.proposalMadeAt(whole.revision());
             Proposal proposal = made == null ? state.proposalEndedAt(whole.revision()) : made;
-            boolean isBelow = proposal != null && proposal.names().stream().allMatch(name -> name.startsWith(prefix));
+            boolean isBelow = proposal != null && proposal.names().stream().allMatch(selection::has);
             return new Entry(new Revision(whole.revision(), whole.by(), whole.at(), whole.comment(), changes), state
-                    .planEvents(whole.revision()).stream().filter(it -> it.plan().name().startsWith(prefix)).toList(),
+                    .planEvents(whole.revision()).stream().filter(it -> PlanOperations.isShown(it, selection, rights)).toList(),
                     isBelow ? proposal : null);
+        }
+
+        boolean isIn(Selection selection) {
+            return selection.hasAllNames() || !revision.changes().isEmpty() || !plans.isEmpty();
         }
     }
 }

@@ -8,8 +8,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.access.Selection;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
@@ -35,18 +39,24 @@ public final class PlanOperations {
     }
 
     public Uni<ResponseBuilder> list(Call call) {
-        String prefix = call.prefix();
-        Caller.of(call).requireReadBelow(prefix);
+        Caller caller = Caller.of(call);
+        Selection selection = caller.select(call.storedPrefix());
         return client.read(call.readOptions()).map(state -> {
             ObjectNode view = Json.object().put("revision", state.revision());
             ArrayNode list = view.putArray("plans");
-            state.plans().stream().filter(it -> it.name().startsWith(prefix))
+            state.plans().stream().filter(it -> selection.has(it.name()))
                     .forEach(it -> list.add(Views.planned(it, names)));
             ArrayNode dropped = view.putArray("dropped");
-            state.droppedPlans().stream().filter(it -> it.plan().name().startsWith(prefix)).limit(DROPPED_MAX)
+            state.droppedPlans().stream().filter(it -> isShown(it, selection, caller.rights())).limit(DROPPED_MAX)
                     .forEach(it -> dropped.add(Views.dropped(it, names)));
             return Responses.ok(view);
         });
+    }
+
+    /** The reason for which the plan of a shared value was dropped may name the application of another team. */
+    static boolean isShown(PlanEvent event, Selection selection, Rights rights) {
+        String name = event.plan().name();
+        return selection.has(name) && (event.reason() == null || !selection.isFiltered() || rights.cover(Right.READ, name));
     }
 
     public Uni<ResponseBuilder> cancel(Call call, String name) {

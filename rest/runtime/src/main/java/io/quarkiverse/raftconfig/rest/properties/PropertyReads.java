@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Selection;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Cursor;
 import io.quarkiverse.raftconfig.rest.http.ETags;
@@ -44,17 +45,17 @@ public final class PropertyReads {
     }
 
     public Uni<ResponseBuilder> list(Call call) {
-        String prefix = call.prefix();
+        String prefix = call.storedPrefix();
         int limit = call.limit();
         Cursor cursor = call.cursor();
         Long revision = call.revision("revision");
-        Caller.of(call).requireReadBelow(prefix);
+        Selection selection = Caller.of(call).select(prefix);
         ReadOptions options = call.readOptions();
         // The cursor may be from another node, and this one may not have its revision yet.
         Uni<ConfigTable> table = cursor == null ? client.read(options).map(state -> at(revision, state))
                 : client.read(ReadOptions.LOCAL.withMinRevision(cursor.revision()).withTimeout(options.timeout()))
                         .map(state -> state.at(cursor.revision()));
-        return table.map(it -> page(call, prefix, limit, cursor, it));
+        return table.map(it -> page(call, selection, limit, cursor, it));
     }
 
     public Uni<ResponseBuilder> get(Call call, String name) {
@@ -74,13 +75,14 @@ public final class PropertyReads {
         return state.at(revision);
     }
 
-    private ResponseBuilder page(Call call, String prefix, int limit, @Nullable Cursor cursor, ConfigTable table) {
+    private ResponseBuilder page(Call call, Selection selection, int limit, @Nullable Cursor cursor, ConfigTable table) {
         String etag = ETags.of(table.revision());
         if (ETags.name(call.headers().getRequestHeader("If-None-Match"), table.revision(), 0)) {
             return Response.notModified().header("ETag", etag);
         }
 
-        List<Property> properties = table.page(prefix, cursor == null ? null : cursor.after(), limit + 1);
+        List<Property> properties = table.after(selection.prefix(), cursor == null ? null : cursor.after())
+                .filter(it -> selection.has(it.name())).limit(limit + 1L).toList();
         ObjectNode view = Json.object().put("revision", table.revision());
         ArrayNode list = view.putArray("properties");
         // What is planned is shown with its property.
@@ -107,7 +109,7 @@ public final class PropertyReads {
         if (properties.size() > list.size()) {
             String next = new Cursor(table.revision(), properties.get(list.size() - 1).name()).toString();
             view.put("next", next);
-            response.header("Link", link(call, prefix, limit, next));
+            response.header("Link", link(call, selection.prefix(), limit, next));
         }
         return response.entity(Json.bytes(view));
     }

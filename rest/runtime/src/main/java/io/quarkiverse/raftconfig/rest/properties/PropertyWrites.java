@@ -52,7 +52,7 @@ public final class PropertyWrites {
         boolean isText = MediaTypes.sent(call.headers(), MediaTypes.JSON, MediaTypes.TEXT).equals(MediaTypes.TEXT);
         Checks checks = call.checks();
         checks.name("name", name);
-        WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE);
+        WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE_VALUES);
         ObjectNode body = isText
                 ? Json.object().put("value", TextDecoder.decode(call.body(), MediaTypes.charset(call.headers())))
                 : Json.readObject(call.body());
@@ -78,9 +78,11 @@ public final class PropertyWrites {
 
     public Uni<ResponseBuilder> patch(Call call) {
         MediaTypes.sent(call.headers(), MediaTypes.MERGE_PATCH);
-        WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE);
+        WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE_VALUES);
         request.rejectIfNoneMatch(call.checks());
-        ObjectNode body = Json.readObject(call.body());
+        ObjectNode body = Json.object();
+        call.application();
+        Json.readObject(call.body()).properties().forEach(field -> body.set(call.stored(field.getKey()), field.getValue()));
         Caller.of(call).require(Right.WRITE, body.properties().stream().map(Map.Entry::getKey).toList());
         List<Change> changes = changes(body, call.checks());
         call.throwIfInvalid();
@@ -91,9 +93,9 @@ public final class PropertyWrites {
     /** Makes one of two lists of changes, depending on conditions. */
     public Uni<ResponseBuilder> transact(Call call) {
         ObjectNode json = call.json();
-        WriteRequest request = WriteRequest.of(call, WriteRequest.TRIABLE);
+        WriteRequest request = WriteRequest.of(call, WriteRequest.TRANSACTION);
         request.rejectIfNoneMatch(call.checks());
-        TransactionBody body = TransactionBody.of(json, call.checks());
+        TransactionBody body = TransactionBody.of(json, call);
         Caller.of(call).require(Right.READ, body.compare().stream().map(Compare::name).toList());
         Caller.of(call).require(Right.WRITE,
                 Stream.concat(body.success().stream(), body.failure().stream()).map(Change::name).toList());

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
@@ -53,8 +54,12 @@ public final class Proposals {
     private final ConfigClient client;
     private final Node node;
     private final NameRules names;
+    private final Function<String, Uni<?>> requireStopped;
 
-    public Proposals(Responses responses, WriteResponses writeResponses, ConfigClient client, Node node) {
+    /** @param requireStopped fails while the application with that name runs */
+    public Proposals(Responses responses, WriteResponses writeResponses, ConfigClient client, Node node,
+            Function<String, Uni<?>> requireStopped) {
+        this.requireStopped = requireStopped;
         this.node = node;
         this.responses = responses;
         this.writeResponses = writeResponses;
@@ -64,13 +69,15 @@ public final class Proposals {
 
     public Uni<ResponseBuilder> list(Call call) {
         Rights rights = Caller.of(call).rights();
+        String prefix = call.storedPrefix();
         return client.read(call.readOptions()).flatMap(state -> responses.large(call.context(), () -> {
             ObjectNode view = Json.object().put("revision", state.revision());
             ArrayNode list = view.putArray("proposals");
-            state.proposals().stream().filter(it -> isReadable(it, rights))
+            state.proposals().stream().filter(it -> isReadable(it, rights) && it.isBelow(prefix))
                     .forEach(it -> list.add(withFailedTrial(Views.proposal(it, state, names), it.revision())));
             ArrayNode ended = view.putArray("ended");
-            state.endedProposals().filter(it -> isReadable(it.proposal(), rights)).map(Proposals::ended)
+            state.endedProposals().filter(it -> isReadable(it.proposal(), rights) && it.proposal().isBelow(prefix))
+                    .map(Proposals::ended)
                     .flatMap(Optional::stream).limit(ENDED_MAX).forEach(ended::add);
             return Responses.ok(view);
         }));
@@ -106,6 +113,7 @@ public final class Proposals {
         Long named = checks.revision("revision", revision);
         WriteRequest request = WriteRequest.of(call, "dryRun", "await", "unchecked", "unreadable");
         request.rejectIfNoneMatch(checks);
+        String prefix = call.stored("");
         String leaveOut = call.get("leaveOut");
         boolean acceptsUnjudged = call.oneOf("unjudged", "accept") != null;
         call.throwIfInvalid();
@@ -115,7 +123,7 @@ public final class Proposals {
         }
         long number = Objects.requireNonNull(named);
         return client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())).flatMap(state -> {
-            Proposal proposal = approvable(number, caller, state);
+            Proposal proposal = approvable(number, prefix, caller, state);
             Transaction approval = request.transaction(comment(proposal), List.of())
                     .expecting(request.matchedRevision());
             String lasts = proposal.options().trial();
@@ -125,9 +133,10 @@ public final class Proposals {
             // Durations begin with the approval, or after its trial.
             WriteRequest whole = request.with(trial,
                     ScheduleParameters.read(proposal.options().begins(), proposal.options().ends(), new Checks()));
-            return client
-                    .write(whole.write(Write.Kind.APPROVAL, approval).about(new Target.OpenProposal(number))
-                            .with(Write.Option.AFTER_READ))
+            String retired = state.proposal(number) == null ? null : proposal.retires();
+            Uni<?> stopped = retired == null ? Uni.createFrom().voidItem() : requireStopped.apply(retired);
+            return stopped.chain(() -> client.write(whole.write(Write.Kind.APPROVAL, approval)
+                    .about(new Target.OpenProposal(number)).with(Write.Option.AFTER_READ)))
                     .flatMap(written -> writeResponses.changed(whole, written, Json.object()));
         }).onFailure(RevisionMismatch.class).transform(mismatch -> Problem.mismatch(mismatch,
                 "Proposal " + number + " can't be approved any more: it has ended, or one of its properties was written since. "
@@ -135,13 +144,14 @@ public final class Proposals {
     }
 
     /** The proposal that the caller may approve. After its end, this only matters for a repeated request. */
-    private Proposal approvable(long revision, Caller caller, VisibleState state) {
+    private Proposal approvable(long revision, String prefix, Caller caller, VisibleState state) {
         Proposal proposal = state.proposal(revision);
         Proposal made = proposal == null ? state.proposalMadeAt(revision) : proposal;
         if (made == null) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }
         requireWrite(caller, made);
+        requireBelow(made, prefix);
         if (!caller.rights().approve()) {
             Audit.refused(caller.name(), "approve proposal " + revision, "missing role");
             throw Problem.secondPerson("You need one of the roles in quarkus.raft-config.rights.approve to approve changes");
@@ -167,6 +177,13 @@ public final class Proposals {
         return proposal.names().stream().allMatch(name -> rights.cover(Right.READ, name));
     }
 
+    private static void requireBelow(Proposal proposal, String prefix) {
+        if (!proposal.isBelow(prefix)) {
+            throw Problem
+                    .notFound("Proposal " + proposal.revision() + " has properties that are not those of this application");
+        }
+    }
+
     private static String comment(Proposal proposal) {
         String comment = APPROVED + proposal.by() + (proposal.comment() == null ? "" : ": " + proposal.comment());
         return comment.substring(0, Math.min(comment.length(), WriteOptions.COMMENT_LENGTH_MAX));
@@ -177,6 +194,7 @@ public final class Proposals {
         boolean isDryRun = "true".equals(call.oneOf("dryRun", "true", "false"));
         Duration timeout = call.timeout().whole();
         String reason = call.checks().comment(call.get("comment"));
+        String prefix = call.stored("");
         call.throwIfInvalid();
         Caller caller = Caller.of(call);
         return client.read(ReadOptions.LINEARIZABLE.withTimeout(timeout)).flatMap(state -> {
@@ -188,6 +206,7 @@ public final class Proposals {
             if (!isOwn) {
                 requireWrite(caller, proposal);
             }
+            requireBelow(proposal, prefix);
             if (!isOwn && (reason == null || reason.isBlank())) {
                 throw Problem.invalid("comment", "is required: why you reject the proposal of somebody else");
             }

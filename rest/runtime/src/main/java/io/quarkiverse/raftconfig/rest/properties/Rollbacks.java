@@ -47,12 +47,13 @@ public final class Rollbacks {
         if (named == null && body.has("prefix")) {
             checks.addViolation("prefix", "must not be null");
         }
-        String prefix = checks.limited("prefix", named == null ? "" : named, PropertyName.BYTES_MAX);
+        String prefix = call.stored(checks.limited("prefix", named == null ? "" : named, PropertyName.BYTES_MAX));
         String comment = checks.comment(body);
         Caller.of(call).requireWriteBelow(prefix);
         call.throwIfInvalid();
         long toRevision = body.path("toRevision").longValue();
-        Transaction transaction = request.transaction(request.commentOr(comment), List.of());
+        Transaction transaction = request.transaction(
+                request.commentOrElse(request.commentOr(comment), "Rollback to revision " + toRevision), List.of());
         Write write = request.write(Write.Kind.ROLLBACK, transaction.expecting(request.matchedRevision()))
                 .about(new Target.EarlierRevision(toRevision, prefix));
         // The response may be as large as an import.

@@ -43,17 +43,21 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
         boolean isForNew, @Nullable String idempotencyKey) {
 
     /** The parameters of a write whose new values instances can try first. */
-    static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "unknown", "unchecked", "unreadable", "trial" };
+    private static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "unknown", "unchecked", "unreadable",
+            "trial" };
     /** Those of an import, which can also answer in plain text. */
     private static final String[] IMPORT = triableAnd("text");
     /** The parameters of a write that can also begin and end later. */
     static final String[] PLANNABLE = triableAnd("at");
+    /** Those of such a write that has values. */
+    static final String[] PLANNABLE_VALUES = triableAnd("at", "secret");
+    static final String[] TRANSACTION = triableAnd("secret");
 
     private static final long ANY = -1;
     private static final Pattern IDEMPOTENCY_KEY = Pattern.compile("[ -~]{1,255}");
 
-    private static String[] triableAnd(String parameter) {
-        return Stream.concat(Stream.of(TRIABLE), Stream.of(parameter)).toArray(String[]::new);
+    private static String[] triableAnd(String... parameters) {
+        return Stream.concat(Stream.of(TRIABLE), Stream.of(parameters)).toArray(String[]::new);
     }
 
     /** A dry run without conditions. */
@@ -101,6 +105,9 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
         }
         if (supported.contains("unreadable") && call.oneOf("unreadable", "accept") != null) {
             options.add(Write.Option.ACCEPTS_UNREADABLE);
+        }
+        if (supported.contains("secret") && "true".equals(call.oneOf("secret", "true", "false"))) {
+            options.add(Write.Option.SECRET);
         }
         String unchecked = supported.contains("unchecked") ? call.oneOf("unchecked", "accept", "reject") : null;
         if (unchecked != null) {
@@ -166,6 +173,11 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
     /** A transaction by this caller, with the key of this request. */
     public Transaction transaction(@Nullable String why, List<Change> changes) {
         return new Transaction(caller.name(), why, idempotencyKey, changes);
+    }
+
+    /** {@code given}, or else {@code usual}. A write without an approval needs a reason of its caller. */
+    public @Nullable String commentOrElse(@Nullable String given, String usual) {
+        return given == null && !skipsApproval ? usual : given;
     }
 
     /** The comment in the query, or else that in the body. */

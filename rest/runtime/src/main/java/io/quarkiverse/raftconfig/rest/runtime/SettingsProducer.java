@@ -1,8 +1,11 @@
 package io.quarkiverse.raftconfig.rest.runtime;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -12,7 +15,12 @@ import jakarta.inject.Singleton;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.rest.access.ApplicationRoles;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.access.Roles;
+import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
 import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
@@ -28,11 +36,29 @@ public class SettingsProducer {
     /** From {@code quarkus.raft-config.rights.*}. */
     @Produces
     @Singleton
-    Roles roles() {
+    Roles roles(Node node) {
         Rights rights = RaftConfigHolder.rights();
         return new Roles(rights.read(), rights.write(), rights.admin(), byPrefix(rights, Rights.Prefix::read),
                 byPrefix(rights, Rights.Prefix::write), RaftConfigHolder.nameRules(),
-                rights.approve().orElse(null));
+                rights.approve().orElse(null), applicationRoles(rights.applications(), node));
+    }
+
+    private static ApplicationRoles applicationRoles(Rights.Applications settings, Node node) {
+        List<ApplicationRoles.Pattern> patterns = new ArrayList<>();
+        settings.read().orElse(List.of()).forEach(it -> patterns.add(ApplicationRoles.Pattern.of(it, Right.READ)));
+        settings.write().orElse(List.of()).forEach(it -> patterns.add(ApplicationRoles.Pattern.of(it, Right.WRITE)));
+        settings.own().orElse(List.of()).forEach(it -> patterns.add(ApplicationRoles.Pattern.of(it, Right.OWN)));
+        Set<String> reserved = new HashSet<>(ConfigUtils.getProfiles());
+        RaftConfigHolder.application().ifPresent(node.isFollower() ? reserved::remove : reserved::add);
+        return new ApplicationRoles(patterns, settings.profiles(), reserved,
+                () -> node.state().visible().tokens().stream().map(Token::scope).toList());
+    }
+
+    @Produces
+    @Singleton
+    TokenSettings tokenSettings() {
+        return new TokenSettings(RaftConfigHolder.rights().applications().profiles(),
+                RaftConfigHolder.followers().port().orElse(0));
     }
 
     private static Map<String, List<String>> byPrefix(Rights rights, Function<Rights.Prefix, Optional<List<String>>> which) {

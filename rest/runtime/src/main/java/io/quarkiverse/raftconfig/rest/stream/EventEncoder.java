@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.stream;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -11,8 +12,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.rest.access.Selection;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.vertx.core.buffer.Buffer;
@@ -36,20 +39,29 @@ final class EventEncoder {
     }
 
     /**
-     * @param revision with changes to names with {@code prefix} only
+     * @param revision with changes to names with the prefix of {@code selection} only
      * @return shared, so it must not be changed
      */
-    Buffer change(Revision revision, String prefix) {
-        Cached key = new Cached(revision.revision(), prefix);
+    Buffer change(Revision revision, Selection selection) {
+        List<PropertyChange> selected = !selection.isFiltered() ? revision.changes()
+                : revision.changes().stream().filter(it -> selection.has(it.name())).toList();
+        if (selected.size() < revision.changes().size()) {
+            return change(new Revision(revision.revision(), revision.by(), revision.at(), revision.comment(), selected));
+        }
+        Cached key = new Cached(revision.revision(), selection.prefix());
         synchronized (changes) {
             Buffer cached = changes.get(key);
             if (cached != null) {
                 return cached;
             }
         }
-        Buffer event = event(Long.toString(revision.revision()), "change", Views.revision(revision, rules));
+        Buffer event = change(revision);
         cache(key, event);
         return event;
+    }
+
+    private Buffer change(Revision revision) {
+        return event(Long.toString(revision.revision()), "change", Views.revision(revision, rules));
     }
 
     private void cache(Cached key, Buffer event) {
@@ -95,10 +107,10 @@ final class EventEncoder {
         private boolean ended;
 
         /** @param clusterId empty if unknown */
-        WholeState(ConfigSnapshot state, String clusterId, NameRules rules) {
+        WholeState(ConfigSnapshot state, Selection selection, String clusterId, NameRules rules) {
             String revision = Long.toString(state.revision());
             this.rules = rules;
-            this.left = state.properties().values().iterator();
+            this.left = state.properties().values().stream().filter(it -> selection.has(it.name())).iterator();
             this.part = head(revision, "snapshot").appendString("{\"revision\":" + revision + ",\"clusterId\":"
                     + (clusterId.isEmpty() ? "null" : "\"" + clusterId + "\"") + ",\"properties\":[");
         }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.rest.access.Selection;
 import io.quarkiverse.raftconfig.rest.generation.HttpInsides;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
 import io.quarkiverse.raftconfig.writes.client.Watch;
@@ -33,6 +34,7 @@ final class EventStream {
     private final HttpServerResponse response;
     private final Context context;
     private final Watch watch;
+    private final Selection selection;
     private final EventEncoder encoder;
     private final NameRules rules;
     private final WatchTimes times;
@@ -46,12 +48,14 @@ final class EventStream {
     private long hadRoomNanos = System.nanoTime();
 
     /** @param expiresAtSeconds when the credentials expire, in seconds since 1970, or {@link Long#MAX_VALUE} */
-    EventStream(RoutingContext request, Context context, Watch watch, EventEncoder encoder, NameRules rules, WatchTimes times,
+    EventStream(RoutingContext request, Context context, Watch watch, Selection selection, EventEncoder encoder,
+            NameRules rules, WatchTimes times,
             long expiresAtSeconds) {
         this.request = request;
         this.response = request.response();
         this.context = context;
         this.watch = watch;
+        this.selection = selection;
         this.encoder = encoder;
         this.rules = rules;
         this.times = times;
@@ -163,11 +167,15 @@ final class EventStream {
             snapshot = null;
         }
         WatchEvent event = watch.next();
+        while (selection.isFiltered() && event instanceof WatchEvent.Change change
+                && change.revision().changes().stream().noneMatch(it -> selection.has(it.name()))) {
+            event = watch.next();
+        }
         if (event instanceof WatchEvent.Snapshot opening) {
-            snapshot = new EventEncoder.WholeState(opening.state(), watch.clusterId(), rules);
+            snapshot = new EventEncoder.WholeState(opening.state(), selection, watch.clusterId(), rules);
             return nextEvent();
         } else if (event instanceof WatchEvent.Change change) {
-            return encoder.change(change.revision(), watch.prefix());
+            return encoder.change(change.revision(), selection);
         } else if (event instanceof WatchEvent.Reset reset) {
             return EventEncoder.reset(reset.oldestRevision());
         }

@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Selection;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Responses;
@@ -45,27 +46,27 @@ public final class WatchReads {
 
     public Uni<ResponseBuilder> watch(Call call) {
         MediaTypes.accepted(call.headers(), MediaTypes.EVENTS);
-        String prefix = call.prefix();
+        String prefix = call.storedPrefix();
         Long from = call.revision("from");
         Long lastEventId = call.checks().revision("lastEventId", call.header("Last-Event-ID"));
         String clusterId = call.checks().matching(CLUSTER_ID, "clusterId", call.get("clusterId"),
                 "must be the id of a cluster");
         ReadOptions options = call.readOptions();
-        Caller.of(call).requireReadBelow(prefix);
+        Selection selection = Caller.of(call).select(prefix);
         if (call.context().request().method().equals(HttpMethod.HEAD)) {
             return Uni.createFrom().item(Response.ok().type(MediaTypes.EVENTS));
         }
         // An EventSource that reconnects sends both: the original URL with from, and the id of its last event.
         Long after = lastEventId == null ? from : lastEventId;
-        return stream(Caller.of(call), after == null ? WatchStart.withSnapshot(prefix, options)
+        return stream(Caller.of(call), selection, after == null ? WatchStart.withSnapshot(prefix, options)
                 : WatchStart.after(after, prefix, options).in(clusterId == null ? "" : clusterId), call.context());
     }
 
     /** Completes at the end of the stream; Quarkus REST then ends the response. Fails if the watch can't start. */
-    private Uni<ResponseBuilder> stream(Caller caller, WatchStart start, RoutingContext request) {
+    private Uni<ResponseBuilder> stream(Caller caller, Selection selection, WatchStart start, RoutingContext request) {
         Watch watch = client.open(start);
         Context context = request.vertx().getOrCreateContext();
-        EventStream stream = new EventStream(request, context, watch, encoder, rules, times,
+        EventStream stream = new EventStream(request, context, watch, selection, encoder, rules, times,
                 caller.credentialsExpireAtSeconds());
         request.addEndHandler(ended -> stream.closed());
         return Uni.createFrom().completionStage(watch::begin).emitOn(task -> context.runOnContext(on -> task.run()))

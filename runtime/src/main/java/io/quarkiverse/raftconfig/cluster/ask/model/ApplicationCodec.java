@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 /** The bytes of what applications are asked and answer, as fields of frames. */
 public final class ApplicationCodec {
     /** An application may be faulty, and its texts end up in responses. */
-    private static final int TEXT_LENGTH_MAX = 1_000;
+    static final int TEXT_LENGTH_MAX = 1_000;
     private static final int PLACES_MAX = 100;
     /** By their codes. */
     private static final List<Inquiry.Topic> TOPICS = List.of(Inquiry.Topic.SCHEMA, Inquiry.Topic.USAGE, Inquiry.Topic.TYPES,
@@ -112,6 +112,15 @@ public final class ApplicationCodec {
     public static Description description(ByteReader in) {
         return new Description(in.all(28, ApplicationCodec::declared),
                 in.all(8, from -> new Description.Mapping(text(from), text(from))));
+    }
+
+    public static void write(ByteWriter out, Description.Deployed deployed) {
+        out.string(deployed.name()).optional(deployed.value(), ByteWriter::string).string(deployed.source())
+                .i32(deployed.ordinal());
+    }
+
+    public static Description.Deployed deployed(ByteReader in) {
+        return new Description.Deployed(text(in), in.optional(ByteReader::string), text(in), in.i32());
     }
 
     private static Description.Declared declared(ByteReader in) {

@@ -2,8 +2,31 @@ package io.quarkiverse.raftconfig.cluster.ask.model;
 
 import java.util.List;
 
-/** What one build of an application declares, as {@code GET /schema} shows it. */
-public record Description(List<Declared> declarations, List<Mapping> mappings) {
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one build of an application declares, as {@code GET /schema} shows it.
+ *
+ * @param deployed what one instance would use if nothing were stored; null if it does not say
+ */
+public record Description(List<Declared> declarations, List<Mapping> mappings, @Nullable List<Deployed> deployed) {
+
+    public Description(List<Declared> declarations, List<Mapping> mappings) {
+        this(declarations, mappings, null);
+    }
+
+    public Description with(@Nullable List<Deployed> values) {
+        return new Description(declarations, mappings, values);
+    }
+
+    /** @param value null if it is hidden. So is one that is too long to be sent */
+    public record Deployed(String name, @Nullable String value, String source, int ordinal) {
+
+        public Deployed {
+            value = value == null || value.length() > ApplicationCodec.TEXT_LENGTH_MAX ? null : value;
+        }
+    }
+
     /**
      * @param allowed describes the valid values
      * @param values all valid values, if there are only a few

@@ -56,6 +56,7 @@ public final class Appender {
     private final NodeSettings settings;
     private final ConfigState state;
     private final StoreCapacity capacity;
+    private final LastingSecrets secrets = new LastingSecrets();
     private long termOfClaims;
     private long termPassed;
     private final List<Input.Proposal> proposed = new ArrayList<>();
@@ -114,6 +115,11 @@ public final class Appender {
         if (full != null) {
             return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.STORE_FULL, full));
         }
+        String revealed = repeats || !reads(FeatureLevel.LASTING_SECRETS) ? null : secrets.refusal(stamped, now);
+        if (revealed != null) {
+            return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.CONFLICT, revealed));
+        }
+        secrets.note(stamped, host.core().lastLog().index() + proposed.size() + 1);
         StoreCapacity.Claim claim = capacity.claim(stamped, now);
         CompletableFuture<AppliedCommand> applied = new CompletableFuture<>();
         Appended entry = new Appended(applied, claim);
@@ -201,11 +207,13 @@ public final class Appender {
             capacity.release(entry.claim);
             return new Appended(entry.answer, StoreCapacity.Claim.NONE);
         });
+        secrets.clear();
         long newestMillis = state.published().timeMillis();
         for (Entry entry : host.core().entriesAfter(state.published().lastApplied())) {
             // One that only a later version can read takes up no room here: this node will not apply it.
             if (entry.payload() instanceof Payload.Command bytes && CommandCodec.isReadable(bytes.bytes().toArray())) {
                 Command command = CommandCodec.decode(bytes.bytes().toArray());
+                secrets.note(command, entry.position().index());
                 Appended before = appended.get(entry.position());
                 appended.put(entry.position(), new Appended(before == null ? null : before.answer,
                         capacity.claim(command, state.published())));

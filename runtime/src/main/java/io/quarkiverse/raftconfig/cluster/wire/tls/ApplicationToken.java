@@ -59,8 +59,9 @@ public final class ApplicationToken {
     }
 
     /** A new one, with a random key. */
-    public static ApplicationToken issue(String peerSecret, String application, List<String> profiles) {
-        Scope scope = new Scope(application, profiles, issuerOf(peerSecret));
+    public static ApplicationToken issue(String peerSecret, String application, List<String> profiles,
+            boolean readsSharedSecrets) {
+        Scope scope = new Scope(application, profiles, issuerOf(peerSecret), readsSharedSecrets);
         try {
             KeyPair keys = PeerAuthority.newKeyPair();
             return new ApplicationToken(scope, keys.getPrivate(),

@@ -1,0 +1,144 @@
+package io.quarkiverse.raftconfig.it.combinations;
+
+import static io.quarkiverse.raftconfig.it.combinations.Exchange.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
+import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
+
+/** The write that has {@code secret=true}. {@link CombinationsTest} has the later writes of such a property. */
+class MarkedSecretsTest {
+
+    private static final String NAME = "%orders.shop.limit";
+    private static final String VALUE = "7654321";
+
+    @ParameterizedTest
+    @CsvSource({ "DIRECT, timeout", "DIRECT, at", "DIRECT, until", "APPROVED, timeout", "APPROVED, at", "APPROVED, until",
+            "TRIED, trial" })
+    void onlyTheApplicationGetsTheValue(Safeguard safeguard, String parameter) {
+        // given a value in clear text
+        Installation installation = new Installation(safeguard);
+        WiredNode orders = installation.startOrdersWithItsToken(bytes -> {
+        });
+        WiredNode member = installation.member();
+        installation.json(member, put(NAME, 1).inEmergency());
+
+        // when a write makes it secret, after a dry run, and is retried
+        Exchange write = put(NAME, VALUE).query("secret", true).query(parameter, "20s").header("Idempotency-Key", "key");
+        JsonNode dryRun = installation.json(member, put(NAME, VALUE).query("secret", true).query("dryRun", true));
+        JsonNode first = installation.json(member, write);
+        JsonNode retried = installation.json(member, write);
+        JsonNode made = !first.has("proposal") ? first
+                : installation.json(member,
+                        new Exchange("POST", "proposals/" + first.at("/proposal/revision") + "/approval").by("ben"));
+        installation.time().passMillis(parameter.equals("at") ? 21_000 : 1_000);
+
+        // then
+        assertThat(retried.findValue("revision")).isEqualTo(first.findValue("revision"));
+        assertThat(orders.config().getValue("shop.limit", String.class)).isEqualTo(VALUE);
+        assertThat(List.of(dryRun, first, retried, made, installation.json(member, Exchange.get("revisions"))).toString())
+                .doesNotContain(VALUE, "encrypted:");
+        assertThat(member.stored().toString()).doesNotContain(VALUE);
+    }
+
+    @Test
+    void itCanNotBeOverwrittenBlindlyOrGuessed() {
+        Installation installation = new Installation(Safeguard.DIRECT);
+        WiredNode member = installation.member();
+        installation.json(member, put(NAME, VALUE).query("secret", true));
+
+        assertThat(installation.send(member, put(NAME, 2)).status()).isEqualTo(428);
+        assertThat(installation.send(member, new Exchange("POST", "transactions").body("application/json",
+                "{\"compare\": [{\"name\": \"" + NAME + "\", \"value\": \"" + VALUE + "\"}]}")).toString())
+                .contains("422", "can't be compared");
+    }
+
+    @Test
+    void itIsSecretUntilItIsRemoved() {
+        Installation installation = new Installation(Safeguard.DIRECT);
+        WiredNode member = installation.member();
+        installation.json(member, put(NAME, VALUE).query("secret", true));
+
+        // when it is removed for a while, and gets a value meanwhile
+        installation.json(member, new Exchange("DELETE", "properties/" + NAME).query("until", "20s"));
+        assertThat(installation.json(member, put(NAME, 2)).has("masked")).isTrue();
+
+        // when it is removed for good
+        installation.json(member, new Exchange("DELETE", "properties/" + NAME));
+        assertThat(installation.json(member, put(NAME, 3)).get("value").asText()).isEqualTo("3");
+    }
+
+    @Test
+    void anExportedFileImportsWithoutAChange() {
+        Installation installation = new Installation(Safeguard.DIRECT);
+        WiredNode member = installation.member();
+        installation.json(member, put(NAME, VALUE).query("secret", true));
+
+        for (String format : List.of("properties", "yaml", "json")) {
+            installation.json(member, put("%orders.shop.fee", 1));
+            byte[] file = installation
+                    .send(member, Exchange.get("export").query("application", "orders").query("format", format))
+                    .body().getBytes();
+            JsonNode imported = installation.json(member, new Exchange("POST", "import").query("application", "orders")
+                    .query("format", format).query("mode", "replace").header("If-Match", "*").body("text/plain", file));
+
+            assertThat(imported.get("changes")).as(format).isEmpty();
+        }
+    }
+
+    @Test
+    void aMemberThatDoesNotKnowItYetStoresNoClearText() {
+        Installation installation = new Installation(Safeguard.DIRECT);
+        WiredNode member = installation.member();
+
+        // when a plain write follows while a secret is not yet committed
+        Transaction.Change encrypted = new Transaction.Change("note", EncryptedValue.WITHHELD, Expectation.none());
+        var secret = installation.leader().node().propose(new Transaction("", null, "key", List.of(encrypted)), 5_000,
+                verdicts -> {
+                });
+        Answer plain = installation.send(member, put("note", VALUE));
+
+        // then
+        assertThat(plain.toString()).contains("422", "note has just become secret");
+        installation.get(secret);
+        assertThat(installation.leader().stored().get("note")).matches(EncryptedValue::isEncrypted);
+    }
+
+    @Test
+    void itNeedsMembersThatKeepItSecret() {
+        Installation installation = new Installation(Safeguard.DIRECT, Level.BEFORE_DURATIONS);
+
+        Answer answer = installation.send(installation.member(), put(NAME, VALUE).query("secret", true));
+
+        assertThat(answer.toString()).contains("422", "feature level");
+        assertThat(installation.revision()).isZero();
+    }
+
+    @Test
+    void aSecretOfAMappingNeedsNoListedName() {
+        Installation installation = new Installation(Safeguard.DIRECT);
+        installation
+                .startOrders(new Declaration("stripe.key", ValueType.of(String.class), true, true, "orders", "key", false, null,
+                        List.of()).with(Trait.SECRET));
+
+        assertThat(installation.send(installation.member(), put("%orders.stripe.key", VALUE)).toString()).contains("422",
+                "secret=true");
+        assertThat(installation.send(installation.member(), put("%orders.stripe.key", VALUE).query("secret", true)).status())
+                .isEqualTo(201);
+    }
+}

@@ -1,0 +1,76 @@
+package io.quarkiverse.raftconfig.runtime.uses;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Description;
+import io.quarkiverse.raftconfig.properties.name.LogLevel;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+
+/** What the application on this node gets from other config sources, for properties that it declares and for log levels. */
+public record DeployedValues(Usages usages) {
+
+    /** {@code application.properties} in the application has 250, and a file beside it 260. Above are environment variables. */
+    private static final int ENVIRONMENT_ORDINAL = 260;
+    private static final String LOG_LEVEL = "quarkus.log.level";
+    private static final String DEFAULTS = "DefaultValuesConfigSource";
+
+    /**
+     * The declared names, and those of the elements of declared lists and maps, some twice. If the prefix is an element, also
+     * those that it could have.
+     */
+    public Stream<String> names(String prefix) {
+        Stream<String> configured = usages.shadows().names()
+                .filter(it -> it.startsWith(prefix) && Name.of(it).profile() == null && isKnown(it));
+        return Stream.of(declared(), configured, usages.schema().partsBelow(prefix)).flatMap(it -> it)
+                .filter(it -> it.startsWith(prefix) && !usages.names().isProtected(it) && !usages.schema().isOtherName(it));
+    }
+
+    private Stream<String> declared() {
+        return Stream.concat(Stream.of(LOG_LEVEL),
+                usages.schema().declarations().stream().map(Declaration::name).filter(it -> !it.contains("*")));
+    }
+
+    /** Log levels can be changed, though the schema does not have them. */
+    public boolean isKnown(String name) {
+        return !usages.schema().declarationsOf(name).isEmpty() || LogLevel.category(name) != null;
+    }
+
+    /** {@code found}, or else the default in the code; null if there is none. */
+    public Shadows.@Nullable Value orDefault(String name, Shadows.@Nullable Value found) {
+        return found != null ? found
+                : usages.schema().declarationsOf(name).stream().flatMap(it -> Stream.ofNullable(it.defaultValue())).findFirst()
+                        .map(it -> new Shadows.Value(it, new Shadows.Winner(name, DEFAULTS, Integer.MIN_VALUE))).orElse(null);
+    }
+
+    /** @param environment whether the reader may see the environment of this process */
+    public boolean isHidden(String name, Shadows.Value value, boolean environment) {
+        return value.text() == null || usages.names().isSecret(name) || usages.names().isProtected(name)
+                || (isOfEnvironment(value) && !environment);
+    }
+
+    private static boolean isOfEnvironment(Shadows.Value value) {
+        return value.winner().ordinal() >= ENVIRONMENT_ORDINAL;
+    }
+
+    /** The values as if nothing were stored. Of the environment, it shows only that a declared name is set there. */
+    public List<Description.Deployed> forOtherNodes() {
+        Set<String> declared = declared().collect(Collectors.toSet());
+        List<Description.Deployed> all = new ArrayList<>();
+        names("").distinct().sorted().forEach(name -> {
+            Shadows.Value value = orDefault(name, usages.shadows().deployedValue(name));
+            if (value != null && (declared.contains(name) || !isOfEnvironment(value))) {
+                all.add(new Description.Deployed(name, isHidden(name, value, false) ? null : value.text(),
+                        String.valueOf(value.winner().source()), value.winner().ordinal()));
+            }
+        });
+        return all;
+    }
+}
