@@ -165,6 +165,11 @@ class FrameCodecTest {
                 Map.of("x", new Finding(Usage.UNUSED.withRemaining(List.of("y")), false, null, null, false, List.of()))));
         Map<Frame, String> golden = new LinkedHashMap<>();
         golden.put(
+                new Frame.Answer(8, new Reply.Checked(List.of(), Verdict.NONE,
+                        new Description(List.of(), List.of(), List.of(new Description.Deployed("x", "1", "s", 250))))),
+                "00 04 08 00000037 0000000000000008 05 00000000 00 00000000 01 00000000 00000000 00000000 "
+                        + "00000001 00000001 78 01 00000001 31 00000001 73 000000fa");
+        golden.put(
                 new Frame.Builds(List.of(build),
                         new TreeMap<>(Map.of(build, new Caveats(new TreeMap<>(Map.of("x", "b")), new TreeSet<>(List.of(-1)))))),
                 "00 03 09 00000034 00000001 00000001 61 00000002 6263 "

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.writes.client;
 
+import io.quarkiverse.raftconfig.writes.RejectedWrite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -278,7 +279,7 @@ class ConfigStoreTest {
         var create = new Transaction("", null, "k", List.of(new Change("a", "2", Expectation.absent())));
 
         // when it is refused, then nothing was proposed, and the key serves for another write
-        assertThatThrownBy(() -> unlessThere(create)).isInstanceOf(RevisionMismatch.class);
+        assertThatThrownBy(() -> unlessThere(create)).hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.NO_CONDITION);
         assertThat(replica.proposals).isEqualTo(1);
         var replace = new Transaction("", null, "k", List.of(new Change("a", "2", Expectation.revision(1))));
         assertThat(unlessThere(replace).revision()).isEqualTo(2);

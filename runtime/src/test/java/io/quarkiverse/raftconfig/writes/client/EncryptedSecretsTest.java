@@ -326,9 +326,9 @@ class EncryptedSecretsTest {
         assertThat(node.store.put("token-bucket.capacity", "7", once).revision()).isEqualTo(revision);
         assertThat(node.store.get("token-bucket.capacity")).get().extracting(Property::value).isEqualTo("7");
 
-        // and the next write is in clear text, which the former rule reads too
+        // and it stays secret through the next write, which the former rule reads too
         node.store.put("token-bucket.capacity", "8");
-        assertThat(stored("token-bucket.capacity")).isEqualTo("8");
+        assertThat(EncryptedValue.isEncrypted(stored("token-bucket.capacity"))).isTrue();
         assertThat(earlier.get("token-bucket.capacity")).get().extracting(Property::value).isEqualTo("8");
     }
 

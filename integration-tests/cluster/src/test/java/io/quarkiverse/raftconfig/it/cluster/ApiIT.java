@@ -94,6 +94,13 @@ class ApiIT {
         problem(400, "invalid-request", client.send(Map.of("profiles", List.of("a b"))).post(tokens));
         problem(400, "invalid-request", client.send(Map.of()).post("/applications/prod/tokens"));
         problem(400, "invalid-request", client.send(Map.of("profiles", List.of("shop"))).post(tokens));
+        is(201, client.send(Map.of()).post(tokens));
+        is(201, client.send(Map.of("value", "1")).queryParam("application", "orders").put("/properties/limit"));
+        is(200, client.ask().queryParam("dryRun", true).delete("/applications/orders"));
+        is(200, client.ask().delete("/applications/orders"));
+        problem(404, "not-found", client.ask().delete("/applications/orders"));
+        problem(409, "conflict", client.ask().delete("/applications/shop"));
+        problem(409, "conflict", client.send(Map.of("value", "1")).queryParam("secret", true).put("/properties/pin"));
     }
 
     private static void backUpAndRestore(Client client) {

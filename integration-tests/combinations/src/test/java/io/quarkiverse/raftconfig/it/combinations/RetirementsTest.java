@@ -97,6 +97,7 @@ class RetirementsTest {
         Answer proposed = installation.send(member, retire());
         assertThat(proposed.status()).isEqualTo(202);
         assertThat(proposed.json().at("/proposal/retires").asText()).isEqualTo("orders");
+        assertThat(storedOfOrders(installation)).anyMatch(it -> it.matches("%proposal-[0-9a-f]{16}-retire--orders.note"));
         Exchange approval = new Exchange("POST", "proposals/" + proposed.json().at("/proposal/revision") + "/approval");
         assertThat(installation.send(member, approval).status()).isEqualTo(403);
         WiredNode orders = installation.startOrdersWithItsToken(bytes -> {

@@ -42,7 +42,8 @@ class TokensOfOwnersTest {
         // then it has only their names, and its own secret
         Map<String, String> stored = new HashMap<>(holder.stored());
         stored.remove("%orders.shop.password");
-        assertThat(stored).hasSize(5).allSatisfy((name, value) -> assertThat(value).isEqualTo(EncryptedValue.WITHHELD));
+        assertThat(stored).hasSize(5).allSatisfy((name, value) -> assertThat(value).isEqualTo("${encrypted:1:00000000:withheld}"));
+        assertThat(member.stored().values()).anyMatch(it -> it.matches("\\w{64} orders prod \\w{8} own-secrets"));
         assertThat(sent).doesNotContain("canary").doesNotContain(member.stored().values().toArray(String[]::new));
         assertThat(holder.config().getValue("shop.password", String.class)).isEqualTo("5");
         assertThat(installation.json(holder, Exchange.get("status")).at("/secrets/problem").isNull()).isTrue();

@@ -223,6 +223,16 @@ class TeamsTest {
     }
 
     @Test
+    void anOwnerCanNotFillTheStoreWithTokens() {
+        while (by("owner").get(API + "applications/orders/tokens").jsonPath().getList("tokens").size() < 20) {
+            token("owner", "orders", "prod").statusCode(201);
+        }
+
+        token("owner", "orders", "prod").statusCode(409);
+        by("owner").delete(API + "applications/orders").then().statusCode(200).body("tokens.size()", equalTo(20));
+    }
+
+    @Test
     void noRoleMatchesTheMembersOrAProfile() {
         token("root", "billing", "staging").statusCode(201);
 
