@@ -11,6 +11,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.rest.access.Selection;
 
 /** All watches of a prefix share the encoded events. */
 class EventEncoderTest {
@@ -19,7 +20,7 @@ class EventEncoderTest {
         EventEncoder texts = new EventEncoder(NameRules.DEFAULTS);
         for (int length : new int[] { 1, 6 << 20, 1, 6 << 20 }) {
             Revision revision = revision(length);
-            assertThat(texts.change(revision, "")).isSameAs(texts.change(revision, ""));
+            assertThat(texts.change(revision, new Selection("", null))).isSameAs(texts.change(revision, new Selection("", null)));
         }
     }
 
