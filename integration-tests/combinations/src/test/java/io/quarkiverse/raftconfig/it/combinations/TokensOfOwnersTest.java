@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
 
@@ -42,7 +41,8 @@ class TokensOfOwnersTest {
         // then it has only their names, and its own secret
         Map<String, String> stored = new HashMap<>(holder.stored());
         stored.remove("%orders.shop.password");
-        assertThat(stored).hasSize(5).allSatisfy((name, value) -> assertThat(value).isEqualTo("${encrypted:1:00000000:withheld}"));
+        assertThat(stored).hasSize(5)
+                .allSatisfy((name, value) -> assertThat(value).isEqualTo("${encrypted:1:00000000:withheld}"));
         assertThat(member.stored().values()).anyMatch(it -> it.matches("\\w{64} orders prod \\w{8} own-secrets"));
         assertThat(sent).doesNotContain("canary").doesNotContain(member.stored().values().toArray(String[]::new));
         assertThat(holder.config().getValue("shop.password", String.class)).isEqualTo("5");

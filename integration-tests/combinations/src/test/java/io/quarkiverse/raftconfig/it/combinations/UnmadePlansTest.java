@@ -21,7 +21,7 @@ class UnmadePlansTest {
     private final Installation installation = new Installation(Safeguard.DIRECT);
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SECRET")
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = { "SECRET", "MARKED" })
     void aChangeIsDroppedIfAnApplicationThatStartedLaterRejectsIt(Name name) {
         // given a plan, and then an application that can't use its value
         plan(name, Value.UNUSABLE);
@@ -65,7 +65,7 @@ class UnmadePlansTest {
     }
 
     private void plan(Name name, Value value) {
-        installation.get(installation.member().store().put(name.written, OLD_VALUE));
+        installation.json(installation.member(), Exchange.put(name.written, OLD_VALUE).query("secret", name == Name.MARKED));
         installation.json(installation.member(), new Exchange("PUT", "properties/" + name.written).query("at", "10s")
                 .query("timeout", "60s").header("If-Match", "*").body("text/plain", value.text));
     }
