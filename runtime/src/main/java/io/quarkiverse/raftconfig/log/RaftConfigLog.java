@@ -606,7 +606,7 @@ public interface RaftConfigLog extends BasicLogger {
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5334, value = "%s: secret only because a mapping of this application declares a Secret. Nodes with another application "
-            + "or version may not know that, and then store and show the value in CLEAR TEXT. Add the name to "
+            + "or version may not know that, and then store and show the value in CLEAR TEXT. Write it with secret=true, or add the name to "
             + "quarkus.raft-config.names.secret on all nodes. That setting replaces the default, so list your other secrets too.")
     void secretByTypeOnly(String names);
 

@@ -37,7 +37,9 @@ public final class FeatureLevel {
 
     /** From this level on, the state may have tokens for one application, and rollbacks leave them alone. */
     public static final int APPLICATION_TOKENS = 7;
-    /** From this level on, no member replaces an encrypted value with clear text. So a write can make any value secret. */
+    /**
+     * From this level on, only a rollback replaces an encrypted value with clear text. So a write can make any value secret.
+     */
     public static final int LASTING_SECRETS = APPLICATION_TOKENS;
     /** From this level on, a proposal may retire an application. */
     public static final int RETIREMENTS = APPLICATION_TOKENS;

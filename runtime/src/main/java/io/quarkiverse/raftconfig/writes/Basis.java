@@ -54,11 +54,7 @@ record Basis(PublishedState stored, Encryption encryption, Clocks now) {
         return markedIn(write).or(encryption.names()::isSecret);
     }
 
-    /**
-     * The part of {@link #secretsIn} that does not depend on the name: the write says so, the stored value is encrypted, or the
-     * new
-     * one comes from the store and is.
-     */
+    /** The names that are secret regardless of {@code names.secret}: by {@code secret=true}, or as they are stored. */
     Predicate<String> markedIn(Write write) {
         Stream<String> said = !write.is(Write.Option.SECRET) ? Stream.empty()
                 : write.changes().filter(it -> it.value() != null).map(Change::name);

@@ -41,7 +41,7 @@ record Encoding(Node node, Encryption encryption) {
     static Transaction ofProposal(Write write) {
         if (write.kind() == Write.Kind.RETIRE) {
             return Proposal.retiring(write.transaction()
-                    .with(Stream.concat(write.changes(), write.internalOfProperties()).toList(), List.of()));
+                    .with(Stream.concat(write.changes(), write.checkedInternal()).toList(), List.of()));
         }
         TrialBeforeWrite trial = write.trial();
         long millis = trial == null ? 0 : trial.duration().toMillis();

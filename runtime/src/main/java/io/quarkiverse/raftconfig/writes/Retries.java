@@ -113,7 +113,6 @@ record Retries(long keysAgeMillis) {
 
     /** What the first attempt may have sent. It may have encrypted its secrets with another key, or not at all. */
     private List<? extends StampedCommand> commands(Write write, long revision, Basis basis) {
-
         Transaction asked = write.transaction();
         if (write.target() instanceof Target.EarlierRevision to) {
             // As a transaction without changes if there was nothing to do.
@@ -139,7 +138,7 @@ record Retries(long keysAgeMillis) {
         }
         return forms.stream().flatMap(it -> basis.encryption().copies(it, marked).stream())
                 // A write that has stored these values in clear text was another one.
-                .filter(it -> !write.is(Write.Option.SECRET) || it.namesWithValues(false).findAny().isEmpty()).toList();
+                .filter(it -> !write.is(Write.Option.SECRET) || it.clearTextNames().findAny().isEmpty()).toList();
     }
 
     private static @Nullable Written byHistory(Write write, long revision, Basis basis) {

@@ -49,7 +49,7 @@ final class RuleChecks {
         UsageRules usage = new UsageRules(validator, write, basis, verdicts);
         return switch (rule) {
             case TIMES -> passing(write, () -> checkTimes(write, basis));
-            case KEY -> passing(write, () -> secretReaders.requireKey(write));
+            case KEY -> passing(write, () -> requireKey(write));
             case IF_MATCH -> guarded(write, retries.beforeFirstAttempt(write, basis));
             case REQUIRED_TRIAL -> trials.checked(write, basis.visible());
             case APPROVAL -> approvals.checked(write);
@@ -92,6 +92,17 @@ final class RuleChecks {
                     DRIFT, REMOVALS, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED, TRIABLE ->
                 false;
         });
+    }
+
+    private void requireKey(Write write) {
+        if (!write.is(Write.Option.SECRET)) {
+            return;
+        } else if (secretReaders.node().isFollower()) {
+            throw RejectedWrite.conflict("Nothing was written, because followers can't write secrets. Send it to a member");
+        } else if (!validator.encryption().isOn()) {
+            throw RejectedWrite.conflict("Nothing was written, because secret=true needs a key. Create one with openssl rand "
+                    + "-base64 32, set it as quarkus.raft-config.secrets.key on all members, and restart them one by one");
+        }
     }
 
     private static void checkTimes(Write write, Basis basis) {
@@ -140,12 +151,8 @@ final class RuleChecks {
             throw new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, "An import must name the revision that the file is "
                     + "based on: send the ETag of the export or of GET /properties as If-Match");
         }
-        Predicate<String> isSecret = basis.secretsIn(write);
-        Predicate<String> wasEncrypted = basis.stored().encryptedNames();
-        // A value that becomes secret only now could be read.
-        Predicate<Change> putsSecret = it -> it.value() != null && (validator.names().isSecret(it.name())
-                || wasEncrypted.test(it.name()) || (isSecret.test(it.name()) && basis.stored().find(it.name()) == null));
-        UnaryOperator<Change> guarded = it -> putsSecret.test(it) ? new Change(it.name(), it.value(), Expectation.absent())
+        Predicate<Change> putsSecret = needingIfMatch(write, basis);
+        UnaryOperator<Change> onlyIfAbsent = it -> putsSecret.test(it) ? new Change(it.name(), it.value(), Expectation.absent())
                 : it;
         Change secret = write.concerned().filter(putsSecret).findFirst().orElse(null);
         if (secret == null) {
@@ -158,8 +165,15 @@ final class RuleChecks {
         Transaction transaction = write.transaction();
         Set<String> compared = transaction.compares().stream().map(Compare::name).collect(Collectors.toSet());
         return write.with(transaction.with(
-                transaction.changes().stream().map(it -> compared.contains(it.name()) ? it : guarded.apply(it)).toList(),
-                transaction.otherwise().stream().map(guarded).toList()));
+                transaction.changes().stream().map(it -> compared.contains(it.name()) ? it : onlyIfAbsent.apply(it)).toList(),
+                transaction.otherwise().stream().map(onlyIfAbsent).toList()));
+    }
+
+    /** The caller could read a value that was in clear text until now, so that one needs no {@code If-Match}. */
+    private Predicate<Change> needingIfMatch(Write write, Basis basis) {
+        Predicate<String> wasSecret = basis.stored().encryptedNames().or(validator.names()::isSecret);
+        Predicate<String> isNewSecret = basis.secretsIn(write).and(name -> basis.stored().find(name) == null);
+        return change -> change.value() != null && wasSecret.or(isNewSecret).test(change.name());
     }
 
     /** Whether {@link Rule#IF_MATCH} has added the expectation of {@code change}. */

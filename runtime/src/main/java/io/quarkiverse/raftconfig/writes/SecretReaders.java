@@ -29,16 +29,6 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Finds the running applications that read a secret, and could not decrypt it. May block. */
 record SecretReaders(Node node, WriteValidator validator) {
-    /** {@link Rule#KEY}. */
-    void requireKey(Write write) {
-        if (write.is(Write.Option.SECRET) && node.isFollower()) {
-            throw RejectedWrite.conflict("Nothing was written, because followers can't write secrets. Send it to a member");
-        } else if (write.is(Write.Option.SECRET) && !validator.encryption().isOn()) {
-            throw RejectedWrite.conflict("Nothing was written, because secret=true needs a key. Create one with "
-                    + "openssl rand -base64 32, set it as quarkus.raft-config.secrets.key on all members, and restart them one by one");
-        }
-    }
-
     /** {@link Rule#READABLE_SECRETS}. */
     void check(Write write, Basis basis, Verdicts verdicts) {
         List<String> names = write.concerned().filter(it -> it.value() != null).map(Change::name)
@@ -57,7 +47,7 @@ record SecretReaders(Node node, WriteValidator validator) {
         }
     }
 
-    /** The shared secrets among {@code names} that an application reads although a token of it excludes them. */
+    /** The shared secrets among {@code names} that an application reads although one of its tokens excludes them. */
     private List<Violation> withheld(List<String> names, Basis basis, Verdicts verdicts) {
         List<Scope> scopes = Token.in(basis.stored()).stream().map(Token::scope).toList();
         List<Violation> violations = new ArrayList<>();

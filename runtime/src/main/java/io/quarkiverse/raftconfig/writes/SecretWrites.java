@@ -105,7 +105,7 @@ final class SecretWrites {
     }
 
     /** The result of a dry run or a plan has the caller's own values. Over HTTP, those of secrets are not shown again. */
-    static Written withheld(Written written, Write write, Basis basis) {
+    static Written masked(Written written, Write write, Basis basis) {
         if (write.origin() != Write.Origin.HTTP || !(written.outcome() instanceof Outcome.Applied applied)
                 || applied.results().isEmpty()) {
             return written;

@@ -169,14 +169,19 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
      * value for its end, which needs no check.
      */
     Stream<Change> concerned() {
-        return (kind == Kind.BEGIN || internal.isEmpty() ? changes() : Stream.concat(changes(), internalOfProperties()))
+        return (kind == Kind.BEGIN || internal.isEmpty() ? changes() : Stream.concat(changes(), checkedInternal()))
                 .map(InternalNames::meant);
     }
 
-    /** The tokens and proposals that a retirement removes have no rules, and are not proposed. */
-    Stream<Change> internalOfProperties() {
-        return internal.stream().filter(it -> kind == Kind.RETIRE ? Plans.isPlan(it.name())
-                : kind != Kind.APPROVAL || !Token.isStored(it.name()));
+    /**
+     * The internal changes that rules check. A retirement also removes tokens and proposals, which need no check or approval.
+     */
+    Stream<Change> checkedInternal() {
+        return switch (kind) {
+            case RETIRE -> internal.stream().filter(it -> Plans.isPlan(it.name()));
+            case APPROVAL -> internal.stream().filter(it -> !Token.isStored(it.name()));
+            default -> internal.stream();
+        };
     }
 
     /** Without values. */

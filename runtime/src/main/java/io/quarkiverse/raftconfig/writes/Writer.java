@@ -107,7 +107,7 @@ public final class Writer {
             Written first = sendsNothing(attempt.write) ? null : retries.firstResult(attempt.write, basis);
             return (first != null ? repeated(attempt, first)
                     : checkAfterRead(attempt, basis).thenCompose(asked -> carryOut(attempt, basis)))
-                    .thenApply(written -> SecretWrites.withheld(written, attempt.write, basis));
+                    .thenApply(written -> SecretWrites.masked(written, attempt.write, basis));
         });
     }
 

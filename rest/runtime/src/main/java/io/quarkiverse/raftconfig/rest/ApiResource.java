@@ -119,7 +119,7 @@ public class ApiResource {
         this.applications = new ApplicationReads(node, usages.names());
         this.tokens = new ApplicationTokens(node, client, tokenSettings);
         this.effective = new EffectiveReads(node, client, usages, parts,
-                new OtherValues(usages, settings));
+                new OtherValues(usages, client, settings));
         this.backups = new Backups(responses, client, writeResponses);
         this.members = new Members(node);
         this.operations = new ClusterOperations(node, client);

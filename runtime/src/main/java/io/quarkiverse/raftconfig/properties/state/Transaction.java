@@ -98,8 +98,17 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
         return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);
     }
 
-    /** The names in both branches that get an encrypted value, or those that get clear text. */
-    public Stream<String> namesWithValues(boolean areEncrypted) {
+    /** The names in both branches that get an encrypted value. */
+    public Stream<String> encryptedNames() {
+        return namesWithValues(true);
+    }
+
+    /** The names in both branches that get a value in clear text. */
+    public Stream<String> clearTextNames() {
+        return namesWithValues(false);
+    }
+
+    private Stream<String> namesWithValues(boolean areEncrypted) {
         return Stream.concat(changes.stream(), otherwise.stream())
                 .filter(it -> it.value() != null && EncryptedValue.isEncrypted(it.value()) == areEncrypted).map(Change::name);
     }

@@ -67,9 +67,12 @@ public sealed class VisibleState permits ClearState {
         return cached;
     }
 
-    /** As {@link PublishedState#encryptedNames}. */
-    public Predicate<String> encryptedNames() {
-        return stored.encryptedNames();
+    /**
+     * True for a name without a profile that has an encrypted value or plan, as it is or with one of these {@code profiles}.
+     */
+    public Predicate<String> encryptedWith(List<String> profiles) {
+        Predicate<String> isEncrypted = stored.encryptedNames();
+        return name -> isEncrypted.test(name) || profiles.stream().anyMatch(it -> isEncrypted.test(Name.withProfile(it, name)));
     }
 
     /** The profiles for which it has properties. */

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.writes.client;
 
-import io.quarkiverse.raftconfig.writes.RejectedWrite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -42,6 +41,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 

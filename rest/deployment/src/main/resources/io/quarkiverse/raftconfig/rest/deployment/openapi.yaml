@@ -2086,8 +2086,8 @@ components:
       name: secret
       in: query
       description: >-
-        With `true`, the values of this request are stored encrypted. Their properties are secret until they are removed, whatever later
-        writes say. It needs `secrets.key`, and raises the feature level to 7.
+        With `true`, the values of this request are stored encrypted. Their properties stay secret until they are removed, or rolled
+        back to clear text. It needs `secrets.key`, and raises the feature level to 7.
       schema: {type: boolean, default: false}
     RaftConfigLimit:
       name: limit

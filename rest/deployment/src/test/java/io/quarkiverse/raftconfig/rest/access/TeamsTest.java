@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import jakarta.inject.Inject;
 
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -88,6 +90,7 @@ class TeamsTest {
                     "owner", "team-orders-owner", "usurper", "team-store-owner,team-prod-owner,team-staging-owner"))
             .overrideConfigKey("quarkus.raft-config.application", "store")
             .overrideConfigKey("quarkus.raft-config.node-id", "a")
+            .overrideConfigKey("stripe.key", "deployed canary")
             .overrideConfigKey("quarkus.raft-config.peer.secret", "the secret of the peers of this test")
             .overrideConfigKey("quarkus.raft-config.secrets.key", "the key for the secrets of this test")
             .overrideConfigKey("quarkus.raft-config.followers.host", "127.0.0.1")
@@ -101,6 +104,10 @@ class TeamsTest {
 
     @Inject
     ConfigStore store;
+
+    @Inject
+    @ConfigProperty(name = "stripe.key")
+    Supplier<String> key;
 
     private long revision;
 
@@ -190,6 +197,16 @@ class TeamsTest {
         } finally {
             watch.disconnect();
         }
+    }
+
+    @Test
+    void theDeployedValueOfAPropertyThatIsMarkedSecretIsHidden() {
+        by("root").get(API + "nodes/a/effective?prefix=stripe").then().body(containsString("deployed canary"));
+
+        by("root", "store").contentType("text/plain").body("canary").put(API + "properties/stripe.key?secret=true").then()
+                .statusCode(201);
+
+        assertThat(by("root").get(API + "nodes/a/effective").asString()).contains("stripe.key").doesNotContain("canary");
     }
 
     @Test

@@ -22,7 +22,7 @@ record ApplicationRights(SortedMap<String, Right> byName, SortedSet<String> shar
     }
 
     /** @param start a name, or the beginning of names */
-    boolean readShared(String start) {
+    boolean isReadableShared(String start) {
         return !byName.isEmpty() && (!start.startsWith("%")
                 || sharedProfiles.stream().anyMatch(profile -> start.startsWith(Name.withProfile(profile, ""))));
     }

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
  * are stored alike, so a role never counts for a profile that others read.
  *
  * @param sharedProfiles that an owner may give to a token
- * @param reserved the name and the profiles of the members
+ * @param reserved the profiles of this node, and its name if it is a member
  * @param tokens the scopes of all stored tokens
  */
 public record ApplicationRoles(List<Pattern> patterns, List<String> sharedProfiles, Set<String> reserved,
@@ -70,7 +70,6 @@ public record ApplicationRoles(List<Pattern> patterns, List<String> sharedProfil
 
     private boolean isApplication(String name, List<Scope> scopes) {
         return Scope.isPossibleApplication(name) && !reserved.contains(name) && !sharedProfiles.contains(name)
-
                 && scopes.stream().noneMatch(it -> it.sharesProfile(name));
     }
 }

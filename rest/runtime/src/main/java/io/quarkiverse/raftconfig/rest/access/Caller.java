@@ -70,7 +70,7 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
     }
 
     public void requireOwn(String application) {
-        require(Right.OWN, rights.own(application), "the application " + Checks.printable(application));
+        require(Right.OWN, rights.owns(application), "the application " + Checks.printable(application));
     }
 
     public void requireRead(String name) {

@@ -104,10 +104,10 @@ public final class Rights {
 
     /** As {@link #cover}, with the shared values that the caller's applications read. */
     public boolean mayRead(String name) {
-        return applications.readShared(name) || cover(Right.READ, name);
+        return applications.isReadableShared(name) || cover(Right.READ, name);
     }
 
-    public boolean own(String application) {
+    public boolean owns(String application) {
         return admin || applications.have(Right.OWN, application);
     }
 
@@ -116,11 +116,11 @@ public final class Rights {
     Selection select(String prefix) {
         if (coverAll(Right.READ, prefix)) {
             return new Selection(prefix, null);
-        } else if (!applications.readShared(prefix)) {
+        } else if (!applications.isReadableShared(prefix)) {
             return null;
         }
         return new Selection(prefix,
-                name -> applications.readShared(name) || readable.stream().anyMatch(own -> Name.isBelow(own, name)));
+                name -> applications.isReadableShared(name) || readable.stream().anyMatch(own -> Name.isBelow(own, name)));
     }
 
     /** Whether the property is only for admins, and the caller is none. A team may change its own log levels. */

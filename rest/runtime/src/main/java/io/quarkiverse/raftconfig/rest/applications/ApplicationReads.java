@@ -53,10 +53,9 @@ public record ApplicationReads(Node node, NameRules names) {
 
     /** This member may know a secret that the instance does not. */
     private void addDeployed(ArrayNode list, List<Description.Deployed> deployed, Build build) {
-        Predicate<String> isEncrypted = node.state().visible().encryptedNames();
+        Predicate<String> isEncrypted = node.state().visible().encryptedWith(build.profiles());
         for (Description.Deployed each : deployed) {
-            boolean isHidden = each.value() == null || names.isSecret(each.name()) || isEncrypted.test(each.name())
-                    || build.profiles().stream().anyMatch(profile -> isEncrypted.test(Name.withProfile(profile, each.name())));
+            boolean isHidden = each.value() == null || names.isSecret(each.name()) || isEncrypted.test(each.name());
             Views.putValue(list.addObject().put("name", each.name()), each.value(), isHidden).put("source", each.source())
                     .put("ordinal", each.ordinal());
         }

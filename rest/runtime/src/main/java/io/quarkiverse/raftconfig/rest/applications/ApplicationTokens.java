@@ -44,7 +44,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
 
     /** An instance announces its profiles in one short text. */
     private static final int PROFILES_LENGTH_MAX = 100;
-    /** No limit of an application counts its tokens. */
+    /** Tokens don't count towards {@code limits.application-size}. */
     private static final int TOKENS_OF_OWNER_MAX = 20;
 
     /** Handles {@code {"profiles": ["staging"], "comment": "..."}}. Both fields are optional, and so is the body. */
@@ -67,7 +67,8 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         profiles.stream().filter(profile -> !profile.equals(application) && isApplication(profile))
                 .forEach(profile -> call.checks().addViolation("profiles", "must not have " + profile
                         + ", which is another application. The token would read its properties and secrets"));
-        rejectProfile(call, application, client.state());
+        rejectProfile(call, application, client.state(),
+                "which would read its properties and secrets. Choose another name, or withdraw that token");
         String comment = call.checks().comment(body);
         if (comment != null && !PropertyValue.isUnicode(comment)) {
             call.checks().addViolation("comment", "must be Unicode text");
@@ -82,11 +83,11 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
     }
 
     /** An application and a profile are stored alike. */
-    static void rejectProfile(Call call, String application, VisibleState state) {
+    static void rejectProfile(Call call, String application, VisibleState state, String advice) {
         state.tokens().stream().filter(it -> it.scope().sharesProfile(application)).findFirst()
                 .ifPresent(it -> call.checks().addViolation("application", "is a profile of the token " + it.id() + " of "
                         + it.scope().application()
-                        + ", which would read its properties and secrets. Choose another name, or withdraw that token"));
+                        + ", " + advice));
     }
 
     private void limitOwner(Caller caller, String application, List<String> profiles) {
@@ -190,10 +191,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         Caller caller = Caller.of(call);
         caller.requireOwn(application);
         Members.requireMember(node);
-        if (!Scope.isPossibleApplication(application)) {
-            call.checks().addViolation("application",
-                    "must have " + PropertyName.APPLICATION_FORM + ", and not be prod, dev or test");
-        }
+        call.checks().application(application);
         return caller;
     }
 }

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.applications;
 
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
 import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
 /** Shows the {@link DeployedValues} of the application on this node. */
 public final class OtherValues {
@@ -21,8 +23,10 @@ public final class OtherValues {
     private final DeployedValues deployed;
     private final Shadows shadows;
     private final boolean areShown;
+    private final Predicate<String> isEncrypted;
 
-    public OtherValues(Usages usages, ConsoleSettings settings) {
+    public OtherValues(Usages usages, ConfigClient client, ConsoleSettings settings) {
+        this.isEncrypted = name -> client.state().encryptedWith(settings.profiles()).test(name);
         this.deployed = new DeployedValues(usages);
         this.shadows = usages.shadows();
         this.areShown = settings.otherValues();
@@ -74,6 +78,6 @@ public final class OtherValues {
             }
             return;
         }
-        Views.putValue(view, value.text(), deployed.isHidden(name, value, environment));
+        Views.putValue(view, value.text(), deployed.isHidden(name, value, environment) || isEncrypted.test(name));
     }
 }

@@ -1,12 +1,15 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.RevisionMismatch;
@@ -36,7 +39,7 @@ public record Retirements(Node node, ConfigClient client, WriteResponses writeRe
 
     public Uni<ResponseBuilder> retire(Call call, String application) {
         ApplicationTokens.requireOwner(call, application, node);
-        ApplicationTokens.rejectProfile(call, application, client.state());
+        ApplicationTokens.rejectProfile(call, application, client.state(), "so it can't be retired. Withdraw that token first");
         WriteRequest request = WriteRequest.of(call, "dryRun", "approval", "comment");
         request.rejectIfNoneMatch(call.checks());
         call.throwIfInvalid();
@@ -72,7 +75,7 @@ public record Retirements(Node node, ConfigClient client, WriteResponses writeRe
         }
         // Without an idempotency key: a repeated request finds nothing more to remove.
         Transaction transaction = new Transaction(request.caller().name(),
-                request.commentOrElse(request.comment(), "Retirement of " + application), null, List.of());
+                request.commentOrDefault(request.comment(), "Retirement of " + application), null, List.of());
         return client.write(request.write(Write.Kind.RETIRE, transaction.expecting(state.revision()))
                 .about(new Target.WholeApplication(application)).with(Write.Option.AFTER_READ)).flatMap(written -> {
                     ObjectNode view = view(application, state, request);
@@ -96,8 +99,9 @@ public record Retirements(Node node, ConfigClient client, WriteResponses writeRe
         ArrayNode tokens = view.putArray("tokens");
         state.tokens().stream().filter(it -> it.scope().application().equals(application))
                 .forEach(it -> tokens.add(Views.token(it)));
-        if (request.isDryRun() && !request.skipsApproval()
-                && view.findValuesAsText("name").stream().anyMatch(names::needsApproval)) {
+        Stream<String> removed = Stream.concat(state.table().after(prefix, null).map(Property::name),
+                state.plans().stream().map(PlannedChange::name).filter(name -> name.startsWith(prefix)));
+        if (request.isDryRun() && !request.skipsApproval() && removed.anyMatch(names::needsApproval)) {
             view.put("needsApproval", true);
         }
         return view.put("historyRemains", true).put("note", NOTE);

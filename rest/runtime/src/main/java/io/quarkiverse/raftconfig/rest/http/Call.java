@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 import jakarta.ws.rs.core.HttpHeaders;
@@ -26,8 +27,6 @@ import io.vertx.ext.web.RoutingContext;
  */
 public final class Call {
     private static final Pattern LIMIT = Pattern.compile("[1-9][0-9]{0,2}|1000");
-
-    private static final String APPLICATION = "application";
 
     private final UriInfo uri;
     private final HttpHeaders headers;
@@ -123,25 +122,28 @@ public final class Call {
         return checks.limited("prefix", Objects.requireNonNullElse(get("prefix"), ""), PropertyName.BYTES_MAX);
     }
 
-    /** The parameter with which the names of a request are those that one application reads; null if missing. */
-    public @Nullable String application() {
-        boolean isChecked = known.contains(APPLICATION);
-        String application = get(APPLICATION);
-        if (application != null && !isChecked && !PropertyName.canNameApplication(application)) {
-            checks.addViolation(APPLICATION, "must have " + PropertyName.APPLICATION_FORM + ", and not be prod, dev or test");
+    /**
+     * Returns the stored form of a name or prefix in the request: {@code %orders.x} for {@code x} with the parameter
+     * {@code application=orders}.
+     */
+    public UnaryOperator<String> storedNames() {
+        String application = get("application");
+        if (application == null) {
+            return name -> name;
         }
-        return application;
+        checks.application(application);
+        return name -> {
+            if (name.startsWith("%")) {
+                checks.addViolation("application", "must not be sent with a name that has a profile, such as "
+                        + Checks.printable(name) + ". Leave out the profile");
+            }
+            return Name.withProfile(application, name);
+        };
     }
 
-    /** The stored form of a name or prefix in the request: {@code %orders.x} for {@code x} with {@code application=orders}. */
+    /** As {@link #storedNames}, for the only name of a request. */
     public String stored(String name) {
-        String application = application();
-        if (application != null && name.startsWith("%")) {
-            checks.addViolation(APPLICATION,
-                    "must not be sent with a name that has a profile, such as " + Checks.printable(name)
-                            + ". Leave out the profile");
-        }
-        return application == null ? name : Name.withProfile(application, name);
+        return storedNames().apply(name);
     }
 
     /** {@link #prefix} as it is {@link #stored}. */

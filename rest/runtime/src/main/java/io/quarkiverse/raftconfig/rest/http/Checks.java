@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** Collects the violations in one request, so that the client gets them together. */
@@ -76,6 +77,12 @@ public final class Checks {
             addViolation(field, "must be a node id: 1 to 63 characters of [A-Za-z0-9._-] that start with a letter or a digit");
         }
         return id == null ? "" : id;
+    }
+
+    public void application(String name) {
+        if (!Scope.isPossibleApplication(name)) {
+            addViolation("application", "must have " + PropertyName.APPLICATION_FORM + ", and not be prod, dev or test");
+        }
     }
 
     public void name(String field, String name) {

@@ -50,6 +50,11 @@ public final class Views {
         return property != null && (rules.isSecret(property.name()) || EncryptedValue.isEncrypted(property.value()));
     }
 
+    private static boolean isSecret(PlannedChange plan, NameRules rules) {
+        String value = plan.value();
+        return value != null && (rules.isSecret(plan.name()) || EncryptedValue.isEncrypted(value));
+    }
+
     /** Adds what the application uses instead of the property in {@code view}, without its value. */
     public static void addShadow(ObjectNode view, Shadows.Winner winner) {
         view.putObject("shadowedBy").put("source", winner.source()).put("ordinal", winner.ordinal()).put("name", winner.name());
@@ -100,7 +105,7 @@ public final class Views {
     public static ObjectNode planned(PlannedChange planned, NameRules rules) {
         ObjectNode view = Json.object().put("name", planned.name()).put("kind", planned.kind().name());
         String value = planned.value();
-        putValue(view, value, value != null && (rules.isSecret(planned.name()) || EncryptedValue.isEncrypted(value)));
+        putValue(view, value, isSecret(planned, rules));
         Instant until = planned.until();
         return view.put("at", planned.at().toString()).put("until", until == null ? null : until.toString())
                 .put("revision", planned.revision()).put("by", planned.by()).put("comment", planned.comment());
@@ -188,7 +193,7 @@ public final class Views {
     }
 
     public static long sizeBytes(PlannedChange plan, NameRules rules) {
-        String value = plan.value() == null || rules.isSecret(plan.name()) || EncryptedValue.isEncrypted(plan.value()) ? ""
+        String value = plan.value() == null || isSecret(plan, rules) ? ""
                 : plan.value();
         return PublishedState.sizeBytes(plan.name(), value, plan.by(), plan.comment());
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
@@ -81,8 +82,8 @@ public final class PropertyWrites {
         WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE_VALUES);
         request.rejectIfNoneMatch(call.checks());
         ObjectNode body = Json.object();
-        call.application();
-        Json.readObject(call.body()).properties().forEach(field -> body.set(call.stored(field.getKey()), field.getValue()));
+        UnaryOperator<String> stored = call.storedNames();
+        Json.readObject(call.body()).properties().forEach(field -> body.set(stored.apply(field.getKey()), field.getValue()));
         Caller.of(call).require(Right.WRITE, body.properties().stream().map(Map.Entry::getKey).toList());
         List<Change> changes = changes(body, call.checks());
         call.throwIfInvalid();
@@ -95,7 +96,7 @@ public final class PropertyWrites {
         ObjectNode json = call.json();
         WriteRequest request = WriteRequest.of(call, WriteRequest.TRANSACTION);
         request.rejectIfNoneMatch(call.checks());
-        TransactionBody body = TransactionBody.of(json, call);
+        TransactionBody body = TransactionBody.of(json, call.storedNames(), call.checks());
         Caller.of(call).require(Right.READ, body.compare().stream().map(Compare::name).toList());
         Caller.of(call).require(Right.WRITE,
                 Stream.concat(body.success().stream(), body.failure().stream()).map(Change::name).toList());

@@ -53,7 +53,7 @@ public final class Rollbacks {
         call.throwIfInvalid();
         long toRevision = body.path("toRevision").longValue();
         Transaction transaction = request.transaction(
-                request.commentOrElse(request.commentOr(comment), "Rollback to revision " + toRevision), List.of());
+                request.commentOrDefault(request.commentOr(comment), "Rollback to revision " + toRevision), List.of());
         Write write = request.write(Write.Kind.ROLLBACK, transaction.expecting(request.matchedRevision()))
                 .about(new Target.EarlierRevision(toRevision, prefix));
         // The response may be as large as an import.

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
-import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Json;
 
@@ -29,16 +29,17 @@ import io.quarkiverse.raftconfig.rest.http.Json;
  */
 record TransactionBody(List<Compare> compare, List<Change> success, List<Change> failure, @Nullable String comment) {
 
-    static TransactionBody of(ObjectNode body, Call call) {
-        Checks checks = call.checks();
-        call.application();
+    /** @param stored returns the stored form of a name in the body */
+    static TransactionBody of(ObjectNode body, UnaryOperator<String> stored, Checks checks) {
+        body.findParents("name").stream().filter(it -> it.path("name").isTextual())
+                .forEach(it -> ((ObjectNode) it).put("name", stored.apply(it.path("name").textValue())));
         List<Compare> compare = new ArrayList<>();
         List<Change> success = new ArrayList<>();
         List<Change> failure = new ArrayList<>();
         checks.knownFields(body, "", "comment", "compare", "failure", "success");
-        each(body, "compare", call, (field, element) -> addCompare(compare, field, element, checks));
-        each(body, "success", call, (field, element) -> addChange(success, field, element, checks));
-        each(body, "failure", call, (field, element) -> addChange(failure, field, element, checks));
+        each(body, "compare", checks, (field, element) -> addCompare(compare, field, element, checks));
+        each(body, "success", checks, (field, element) -> addChange(success, field, element, checks));
+        each(body, "failure", checks, (field, element) -> addChange(failure, field, element, checks));
         if (success.isEmpty() && failure.isEmpty() && compare.isEmpty()) {
             checks.addViolation("success", "must have a change");
         }
@@ -52,8 +53,7 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         return compare.stream().anyMatch(it -> it.name().equals(name) && !(it.expectation() instanceof Expectation.None));
     }
 
-    private static void each(ObjectNode body, String name, Call call, BiConsumer<String, JsonNode> element) {
-        Checks checks = call.checks();
+    private static void each(ObjectNode body, String name, Checks checks, BiConsumer<String, JsonNode> element) {
         JsonNode list = body.path(name);
         if (!list.isArray() && !list.isMissingNode()) {
             checks.addViolation(name, "must be a list");
@@ -62,8 +62,7 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         for (int i = 0; i < list.size(); i++) {
             String field = name + "[" + i + "]";
             JsonNode one = list.path(i);
-            if (one instanceof ObjectNode object && one.path("name").isTextual()) {
-                object.put("name", call.stored(one.path("name").textValue()));
+            if (one.isObject() && one.path("name").isTextual()) {
                 checks.name(field + ".name", one.path("name").textValue());
                 element.accept(field, one);
             } else {

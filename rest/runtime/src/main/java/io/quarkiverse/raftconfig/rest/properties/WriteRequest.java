@@ -175,8 +175,8 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
         return new Transaction(caller.name(), why, idempotencyKey, changes);
     }
 
-    /** {@code given}, or else {@code usual}. A write without an approval needs a reason of its caller. */
-    public @Nullable String commentOrElse(@Nullable String given, String usual) {
+    /** {@code given}, or else {@code usual}. With approval=none there is no default, because the caller must give a reason. */
+    public @Nullable String commentOrDefault(@Nullable String given, String usual) {
         return given == null && !skipsApproval ? usual : given;
     }
 

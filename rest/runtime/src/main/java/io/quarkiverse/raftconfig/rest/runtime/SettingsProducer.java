@@ -49,7 +49,9 @@ public class SettingsProducer {
         settings.write().orElse(List.of()).forEach(it -> patterns.add(ApplicationRoles.Pattern.of(it, Right.WRITE)));
         settings.own().orElse(List.of()).forEach(it -> patterns.add(ApplicationRoles.Pattern.of(it, Right.OWN)));
         Set<String> reserved = new HashSet<>(ConfigUtils.getProfiles());
-        RaftConfigHolder.application().ifPresent(node.isFollower() ? reserved::remove : reserved::add);
+        if (!node.isFollower()) {
+            RaftConfigHolder.application().ifPresent(reserved::add);
+        }
         return new ApplicationRoles(patterns, settings.profiles(), reserved,
                 () -> node.state().visible().tokens().stream().map(Token::scope).toList());
     }

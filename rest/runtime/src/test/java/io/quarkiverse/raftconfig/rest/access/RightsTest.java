@@ -82,8 +82,8 @@ class RightsTest {
         assertThat(rights.applications().byName())
                 .isEqualTo(Map.of("orders", Right.WRITE, "billing", Right.READ, "stock", Right.OWN));
         assertThat(rights.below(Right.WRITE)).containsExactly("%orders.", "%stock.");
-        assertThat(List.of("orders", "billing", "stock-owner")).noneMatch(rights::own);
-        assertThat(rights.own("stock")).isTrue();
+        assertThat(List.of("orders", "billing", "stock-owner")).noneMatch(rights::owns);
+        assertThat(rights.owns("stock")).isTrue();
     }
 
     @Test

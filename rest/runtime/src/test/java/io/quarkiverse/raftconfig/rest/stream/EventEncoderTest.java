@@ -20,7 +20,8 @@ class EventEncoderTest {
         EventEncoder texts = new EventEncoder(NameRules.DEFAULTS);
         for (int length : new int[] { 1, 6 << 20, 1, 6 << 20 }) {
             Revision revision = revision(length);
-            assertThat(texts.change(revision, new Selection("", null))).isSameAs(texts.change(revision, new Selection("", null)));
+            assertThat(texts.change(revision, new Selection("", null)))
+                    .isSameAs(texts.change(revision, new Selection("", null)));
         }
     }
 

@@ -115,9 +115,9 @@ public final class Appender {
         if (full != null) {
             return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.STORE_FULL, full));
         }
-        String revealed = repeats || !reads(FeatureLevel.LASTING_SECRETS) ? null : secrets.refusal(stamped, now);
-        if (revealed != null) {
-            return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.CONFLICT, revealed));
+        String refusal = repeats || !reads(FeatureLevel.LASTING_SECRETS) ? null : secrets.refusal(stamped, now);
+        if (refusal != null) {
+            return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.CONFLICT, refusal));
         }
         secrets.note(stamped, host.core().lastLog().index() + proposed.size() + 1);
         StoreCapacity.Claim claim = capacity.claim(stamped, now);

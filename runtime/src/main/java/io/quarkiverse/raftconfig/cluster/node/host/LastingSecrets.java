@@ -27,7 +27,7 @@ final class LastingSecrets {
     void note(Command command, long index) {
         Transaction transaction = transactionIn(command);
         if (transaction != null) {
-            transaction.namesWithValues(true).filter(name -> !Proposal.isStored(name))
+            transaction.encryptedNames().filter(name -> !Proposal.isStored(name))
                     .forEach(name -> pending.put(Plans.nameOf(name), index));
         }
     }
@@ -45,7 +45,7 @@ final class LastingSecrets {
             return null;
         }
         Predicate<String> isEncrypted = applied.encryptedNames();
-        return transaction.namesWithValues(false).map(InternalNames::propertyOf)
+        return transaction.clearTextNames().map(InternalNames::propertyOf)
                 .filter(isEncrypted.or(pending::containsKey)).findFirst()
                 .map(name -> name + " has just become secret. Send the write again").orElse(null);
     }
