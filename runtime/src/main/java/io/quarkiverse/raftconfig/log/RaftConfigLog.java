@@ -326,8 +326,8 @@ public interface RaftConfigLog extends BasicLogger {
     void followerStateUnreadable(String nodeId, String directory, String reason);
 
     @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 1208, value = "Node %s is a cluster of one and ignores quarkus.raft-config.follow, because dev mode and tests "
-            + "use it only if quarkus.raft-config.node-id is set.")
+    @Message(id = 1208, value = "Node %s is a cluster of one and ignores quarkus.raft-config.follow. To follow in dev mode, set "
+            + "quarkus.raft-config.follow-in-dev-mode=true. To follow in a test, set quarkus.raft-config.node-id.")
     void followsNobody(String nodeId);
 
     @LogMessage(level = Logger.Level.INFO)

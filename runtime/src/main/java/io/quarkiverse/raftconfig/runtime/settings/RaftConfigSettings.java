@@ -73,6 +73,13 @@ public interface RaftConfigSettings {
     @ConfigDocDefault("none")
     Optional<String> followToken();
 
+    /**
+     * Whether dev mode uses `follow`. Otherwise it is a cluster of one, unless `node-id` is set. A token for one application
+     * needs the profile `dev`. This setting has no effect on tests.
+     */
+    @WithDefault("false")
+    boolean followInDevMode();
+
     /** The followers of this node. */
     Followers followers();
 

@@ -176,10 +176,14 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
 
     /**
      * In dev mode and tests, a node without {@code node-id} has nothing to do with those of production. Their settings may
-     * apply to all profiles.
+     * apply to all profiles. {@code follow-in-dev-mode} is the exception.
      */
     static boolean isOnItsOwn(LaunchMode launchMode, RaftConfigSettings mapping) {
-        return launchMode.isDevOrTest() && mapping.nodeId().isEmpty();
+        return launchMode.isDevOrTest() && mapping.nodeId().isEmpty() && !followsInDevMode(launchMode, mapping);
+    }
+
+    static boolean followsInDevMode(LaunchMode launchMode, RaftConfigSettings mapping) {
+        return launchMode == LaunchMode.DEVELOPMENT && mapping.followInDevMode();
     }
 
     static List<String> follow(RaftConfigSettings mapping) {

@@ -194,6 +194,10 @@ public final class SettingsReader {
             new FollowChecks(settings, tls, context.getProfiles(), this::problem)
                     .check(!launchMode.isDevOrTest() && isBlank("follow"));
         }
+        if (Settings.followsInDevMode(launchMode, settings) && settings.follow().isEmpty()) {
+            problem("follow-in-dev-mode", "is true, but " + key("follow") + " has no value in dev mode. Set the address of the "
+                    + "store there, or remove this setting");
+        }
         checkNumbers(settings);
         checkDurations(settings);
         checkSizes(settings);

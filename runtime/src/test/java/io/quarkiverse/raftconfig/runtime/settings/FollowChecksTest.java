@@ -75,6 +75,33 @@ class FollowChecksTest {
                 .isFalse();
     }
 
+    @Test
+    void devModeFollowsOnlyIfASettingSaysSo() {
+        Map<String, String> follower = Map.of("follow", SOURCES, "follow-token", TOKEN, "follow-in-dev-mode", "true");
+
+        assertThat(read(LaunchMode.DEVELOPMENT, follower).follow()).hasSize(2);
+        assertThat(read(LaunchMode.DEVELOPMENT, follower).dataDir()).isNull();
+        assertThat(read(LaunchMode.TEST, follower).isFollower()).isFalse();
+        assertThat(read(LaunchMode.DEVELOPMENT, Map.of("follow", SOURCES, "follow-token", TOKEN)).isFollower()).isFalse();
+    }
+
+    @Test
+    void devModeAndTestsFollowWithANodeId() {
+        Map<String, String> follower = Map.of("follow", SOURCES, "follow-token", TOKEN, "node-id", "laptop");
+
+        assertThat(read(LaunchMode.DEVELOPMENT, follower).follow()).hasSize(2);
+        assertThat(read(LaunchMode.TEST, follower).follow()).hasSize(2);
+    }
+
+    @Test
+    void followingInDevModeNeedsAnAddress() {
+        Map<String, String> withoutAddress = Map.of("follow-in-dev-mode", "true");
+
+        assertThatThrownBy(() -> read(LaunchMode.DEVELOPMENT, withoutAddress)).isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("follow-in-dev-mode is true, but quarkus.raft-config.follow has no value in dev mode");
+        assertThat(read(LaunchMode.NORMAL, withoutAddress).isFollower()).isFalse();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
             "follow          | a=a:7421      |                   |           | must be a list of host:port",
