@@ -64,7 +64,7 @@ import io.quarkus.smallrye.health.deployment.spi.HealthBuildItem;
 /** The node, its config source, its beans and its health checks. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class RaftConfigProcessor {
-    private static final String HTTP_API = "io.quarkiverse.raftconfig.rest";
+    static final String HTTP_API = "io.quarkiverse.raftconfig.rest";
 
     @BuildStep
     FeatureBuildItem feature() {

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest;
 import static io.restassured.RestAssured.when;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.not;
 
 import org.jboss.logmanager.formatters.PatternFormatter;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +29,8 @@ class ConsoleInDevUiTest {
 
     @Test
     void theCardLoadsTheComponentFromTheApplication() {
-        when().get(DEV_UI + "devui-data.js").then().statusCode(200).body(containsString("qwc-raft-config-console.js"));
+        when().get(DEV_UI + "devui-data.js").then().statusCode(200).body(containsString("qwc-raft-config-console.js"))
+                .body(not(containsString("qwc-raft-config-properties.js")));
         when().get(DEV_UI + "quarkus-raft-config-data.js").then().statusCode(200)
                 .body(containsString("\"/raft-config/\""));
         when().get("/raft-config/console.js").then().statusCode(200).body(containsString("raft-config-console"));

@@ -1,0 +1,155 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.NotFollowed;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.RaftConfigException;
+import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.uses.Usages;
+
+/**
+ * Lists and changes properties for the page in the Dev UI, which calls the public methods on a worker thread. It checks no
+ * rights, so it is a bean only in local dev mode.
+ */
+public class DevUiProperties {
+    private static final WriteOptions OPTIONS = WriteOptions.DEFAULTS.withBy("Dev UI").awaitingBeans();
+
+    private final EmbeddedNode embedded = RaftConfigHolder.running();
+    private final List<String> profiles = embedded.application().build().profiles();
+    private final ConfigStore store;
+    private final Usages usages;
+    private final DeclaredValues values;
+
+    /** @param follow the addresses of the store, if this node follows one */
+    public record Listing(boolean readOnly, List<String> follow, List<Row> rows) {
+    }
+
+    /**
+     * @param name as the application asks for it; with its profile if that is not active
+     * @param storedAs the name of the stored property; null if there is none
+     * @param value what the application gets; null if there is none, or if it is hidden
+     * @param source of the value; null if there is no value
+     * @param allowed describes the valid values; null if nothing declares the name
+     * @param notes why the application does not use the stored value
+     */
+    public record Row(String name, @Nullable String storedAs, @Nullable String value, boolean hidden, @Nullable String source,
+            String effect, @Nullable String allowed, List<String> notes) {
+    }
+
+    /** @param problem null if the change was made, and the beans have it */
+    public record Outcome(boolean changed, @Nullable String problem) {
+    }
+
+    DevUiProperties(ConfigStore store, Usages usages, DeclaredValues values) {
+        this.store = store;
+        this.usages = usages;
+        this.values = values;
+    }
+
+    /** The declared and the stored properties, by name. A follower leaves out those of other applications and profiles. */
+    public Listing list() {
+        boolean isFollower = embedded.node().isFollower();
+        VisibleState state = embedded.node().state().visible();
+        Stream<String> stored = state.table().properties().keySet().stream().map(Name::of)
+                .filter(it -> !isFollower || it.isReadWith(profiles))
+                .map(it -> it.isReadWith(profiles) ? it.withoutProfile() : it.toString());
+        return new Listing(isFollower, embedded.settings().follow(),
+                Stream.concat(declared(), stored).distinct().sorted().map(name -> row(name, state)).toList());
+    }
+
+    public Outcome put(String name, String value) {
+        return write(() -> store.put(name, value, OPTIONS));
+    }
+
+    public Outcome remove(String name) {
+        return write(() -> store.delete(name, OPTIONS));
+    }
+
+    private Outcome write(Runnable write) {
+        // The store may accept writes of this follower, and they would reach all instances of the application.
+        if (embedded.node().isFollower()) {
+            return new Outcome(false, "This application follows a store. Change the value in the console of that store.");
+        }
+        try {
+            write.run();
+            return new Outcome(true, null);
+        } catch (RaftConfigException e) {
+            return new Outcome(e instanceof NotFollowed, e.getMessage());
+        }
+    }
+
+    /** Only the configuration knows the elements of declared lists and maps. They replace a whole that has no value. */
+    private Stream<String> declared() {
+        Schema schema = usages.schema();
+        List<String> configured = StreamSupport.stream(ConfigProvider.getConfig().getPropertyNames().spliterator(), false)
+                .filter(it -> Name.of(it).profile() == null && !schema.declarationsOf(it).isEmpty()).toList();
+        Set<String> withElements = configured.stream().map(it -> Name.of(it).around()).collect(Collectors.toSet());
+        Stream<String> others = schema.declarations().stream().map(Declaration::name)
+                .filter(it -> schema.isSingle(it) || !(schema.isMappedMap(it) || withElements.contains(it)));
+        return Stream.concat(configured.stream(), others)
+                .filter(it -> !it.contains("*") && !usages.names().isProtected(it) && !schema.isOtherName(it));
+    }
+
+    private Row row(String name, VisibleState state) {
+        List<Property> candidates = Stream.concat(profiles.stream().map(it -> Name.withProfile(it, name)), Stream.of(name))
+                .map(state::find).filter(Objects::nonNull).toList();
+        Property stored = candidates.isEmpty() ? null : candidates.get(0);
+        boolean isSecret = usages.names().isSecret(name) || usages.names().isProtected(name)
+                || candidates.stream().anyMatch(embedded.encryption()::isSecret);
+        List<Declaration> declarations = usages.schema().declarationsOf(name);
+        String allowed = declarations.isEmpty() ? null : allowed(declarations.get(0));
+        Usage usage = usages.of(name);
+        if (stored != null && usages.uses().isOfInactiveProfile(name)) {
+            return new Row(name, name, isSecret ? null : stored.value(), isSecret, "stored", "unused", allowed,
+                    List.of("Its profile is not active."));
+        }
+        Shadows.Value used = usages.shadows().value(name);
+        String byDefault = declarations.stream().flatMap(it -> Stream.ofNullable(it.defaultValue())).findFirst().orElse(null);
+        boolean isReplicated = used != null && used.winner().isReplicated();
+        boolean isHidden = isSecret || (used != null && used.text() == null)
+                || (!isReplicated && !embedded.settings().mapping().console().otherValues());
+        String value = used != null ? used.text() : byDefault;
+        String source = used != null ? source(used.winner()) : byDefault != null ? "default" : null;
+        return new Row(name, stored == null ? null : stored.name(), isHidden ? null : value, isHidden, source,
+                usage.effect().toString(), allowed, stored == null ? List.of() : notes(stored, usage));
+    }
+
+    private String allowed(Declaration declaration) {
+        return Stream.concat(Stream.of(values.allowed(declaration)), declaration.constraints().stream())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static @Nullable String source(Shadows.Winner winner) {
+        return winner.isReplicated() ? "stored" : winner.ordinal() == Integer.MIN_VALUE ? "default" : winner.source();
+    }
+
+    private List<String> notes(Property stored, Usage usage) {
+        Shadows.Winner winner = usages.shadows().winner(stored, Name.of(stored.name()).withoutProfile());
+        Stream<String> overridden = winner.source() == null || winner.is(stored.name()) ? Stream.empty()
+                : Stream.of(
+                        "The stored value is overridden by " + (winner.isReplicated() ? winner.name() : winner.source()) + ".");
+        Stream<String> rejected = embedded.application().parts().rejections().stream()
+                .flatMap(it -> Stream.ofNullable(it.among(List.of(stored.name())))).map(RejectedValues::description)
+                .map(it -> "Rejected by " + it + ".");
+        Stream<String> typo = Stream.ofNullable(usage.didYouMean()).map(it -> "Did you mean " + it + "?");
+        return Stream.of(overridden, rejected, typo).flatMap(it -> it).toList();
+    }
+}
