@@ -5,9 +5,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigStore;
@@ -21,8 +19,8 @@ import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
 import io.quarkiverse.raftconfig.runtime.uses.Usages;
 
 /**
@@ -37,6 +35,7 @@ public class DevUiProperties {
     private final ConfigStore store;
     private final Usages usages;
     private final DeclaredValues values;
+    private final DeployedValues deployed;
 
     /** @param follow the addresses of the store, if this node follows one */
     public record Listing(boolean readOnly, List<String> follow, List<Row> rows) {
@@ -62,6 +61,7 @@ public class DevUiProperties {
         this.store = store;
         this.usages = usages;
         this.values = values;
+        this.deployed = new DeployedValues(usages);
     }
 
     /** The declared and the stored properties, by name. A follower leaves out those of other applications and profiles. */
@@ -96,16 +96,12 @@ public class DevUiProperties {
         }
     }
 
-    /** Only the configuration knows the elements of declared lists and maps. They replace a whole that has no value. */
+    /** Without a list or map that has no value as a whole, but only elements. */
     private Stream<String> declared() {
-        Schema schema = usages.schema();
-        List<String> configured = StreamSupport.stream(ConfigProvider.getConfig().getPropertyNames().spliterator(), false)
-                .filter(it -> Name.of(it).profile() == null && !schema.declarationsOf(it).isEmpty()).toList();
-        Set<String> withElements = configured.stream().map(it -> Name.of(it).around()).collect(Collectors.toSet());
-        Stream<String> others = schema.declarations().stream().map(Declaration::name)
-                .filter(it -> schema.isSingle(it) || !(schema.isMappedMap(it) || withElements.contains(it)));
-        return Stream.concat(configured.stream(), others)
-                .filter(it -> !it.contains("*") && !usages.names().isProtected(it) && !schema.isOtherName(it));
+        List<String> names = deployed.names("").toList();
+        Set<String> withElements = names.stream().map(it -> Name.of(it).around()).collect(Collectors.toSet());
+        return names.stream().filter(it -> usages.schema().isSingle(it) || usages.shadows().value(it) != null
+                || !(usages.schema().isMappedMap(it) || withElements.contains(it)));
     }
 
     private Row row(String name, VisibleState state) {
@@ -121,15 +117,16 @@ public class DevUiProperties {
             return new Row(name, name, isSecret ? null : stored.value(), isSecret, "stored", "unused", allowed,
                     List.of("Its profile is not active."));
         }
-        Shadows.Value used = usages.shadows().value(name);
-        String byDefault = declarations.stream().flatMap(it -> Stream.ofNullable(it.defaultValue())).findFirst().orElse(null);
-        boolean isReplicated = used != null && used.winner().isReplicated();
-        boolean isHidden = isSecret || (used != null && used.text() == null)
-                || (!isReplicated && !embedded.settings().mapping().console().otherValues());
-        String value = used != null ? used.text() : byDefault;
-        String source = used != null ? source(used.winner()) : byDefault != null ? "default" : null;
-        return new Row(name, stored == null ? null : stored.name(), isHidden ? null : value, isHidden, source,
-                usage.effect().toString(), allowed, stored == null ? List.of() : notes(stored, usage));
+        Shadows.Value used = deployed.orDefault(name, usages.shadows().value(name));
+        boolean isHidden = isSecret || (used != null && !isShown(name, used));
+        return new Row(name, stored == null ? null : stored.name(), used == null || isHidden ? null : used.text(), isHidden,
+                used == null ? null : source(used.winner()), usage.effect().toString(), allowed,
+                stored == null ? List.of() : notes(stored, usage));
+    }
+
+    private boolean isShown(String name, Shadows.Value value) {
+        return !deployed.isHidden(name, value, true)
+                && (value.winner().isReplicated() || embedded.settings().mapping().console().otherValues());
     }
 
     private String allowed(Declaration declaration) {
