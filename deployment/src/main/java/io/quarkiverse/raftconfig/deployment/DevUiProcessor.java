@@ -1,20 +1,14 @@
 package io.quarkiverse.raftconfig.deployment;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
 import io.quarkiverse.raftconfig.runtime.DevUiProperties;
 import io.quarkus.deployment.Capabilities;
 import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.IsLocalDevelopment;
-import io.quarkus.deployment.IsProduction;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
-import io.quarkus.deployment.builditem.RemovedResourceBuildItem;
 import io.quarkus.devui.spi.JsonRPCProvidersBuildItem;
 import io.quarkus.devui.spi.page.CardPageBuildItem;
 import io.quarkus.devui.spi.page.Page;
-import io.quarkus.maven.dependency.ArtifactKey;
 
 /** Adds a page to the Dev UI that lists and changes properties. */
 final class DevUiProcessor {
@@ -29,12 +23,5 @@ final class DevUiProcessor {
             cards.produce(card);
             services.produce(new JsonRPCProvidersBuildItem(DevUiProperties.class));
         }
-    }
-
-    @BuildStep(onlyIf = IsProduction.class)
-    RemovedResourceBuildItem notInProduction() {
-        return new RemovedResourceBuildItem(ArtifactKey.of("io.quarkiverse.raftconfig", "quarkus-raft-config-core", "", "jar"),
-                Stream.of(DevUiProperties.class.getNestMembers()).map(it -> it.getName().replace('.', '/') + ".class")
-                        .collect(Collectors.toSet()));
     }
 }
