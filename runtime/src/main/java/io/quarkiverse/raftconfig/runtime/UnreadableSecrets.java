@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -105,7 +106,7 @@ final class UnreadableSecrets implements LivePart {
     }
 
     private @Nullable ConfigValue deployed(String name) {
-        return SecretKeys.doUnlocked(() -> Expressions.withoutExpansion(() -> otherSources.apply(name)));
+        return SeenReads.unseen(() -> SecretKeys.doUnlocked(() -> Expressions.withoutExpansion(() -> otherSources.apply(name))));
     }
 
     /** An expression such as <code>${db.password:none}</code> would give its default. */

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.writes;
 
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -38,6 +40,8 @@ record SecretReaders(Node node, WriteValidator validator) {
             return;
         }
         Rejections.refuse(names.isEmpty() ? List.of() : withheld(names, basis, verdicts));
+        Rejections.refuse(write.changes().filter(it -> it.value() == null).map(Change::name)
+                .flatMap(name -> Stream.ofNullable(revealedBy(name, basis, verdicts))).toList());
         if (!names.isEmpty() && write.target() instanceof Target.EarlierRevision earlier) {
             Rejections.refuse(keysAt(earlier, basis).entrySet().stream()
                     .flatMap(it -> withoutKey(it.getKey(), it.getValue(), verdicts).stream()).toList());
@@ -61,11 +65,33 @@ record SecretReaders(Node node, WriteValidator validator) {
                 violations.add(new Violation(PropertyName.printable(name),
                         "is a shared secret, but these applications read it and have a token without shared secrets: "
                                 + PropertyName.shortened(readers, it -> it)
-                                + ". Store it for each application, or replace these tokens with ones from an administrator. An "
+                                + ". Store it for each application with secret=true, or replace these tokens with ones from an administrator. An "
                                 + "administrator can go on anyway, with unreadable=accept"));
             }
         }
         return violations;
+    }
+
+    /** Null unless the removal of the own property {@code name} leaves its application with a shared secret that it lacks. */
+    private @Nullable Violation revealedBy(String name, Basis basis, Verdicts verdicts) {
+        String application = Name.of(name).profile();
+        String plain = Name.of(name).withoutProfile();
+        if (application == null || basis.visible().find(name) == null) {
+            return null;
+        }
+        return verdicts.findings(name).entrySet().stream()
+                .filter(it -> it.getKey().application().equals(application) && it.getValue().usage().isUsed())
+                .flatMap(it -> Stream.concat(it.getKey().profiles().stream().filter(profile -> !profile.equals(application))
+                        .map(profile -> Name.withProfile(profile, plain)), Stream.of(plain))
+                        .flatMap(shared -> basis.visible().get(shared).stream()).limit(1))
+                .filter(validator.encryption()::isSecret)
+                .filter(shared -> basis.visible().tokens().stream().map(Token::scope)
+                        .anyMatch(scope -> scope.application().equals(application) && !scope.readsSharedSecrets()))
+                .findFirst()
+                .map(shared -> new Violation(PropertyName.printable(name), "hides the shared secret "
+                        + PropertyName.printable(shared.name()) + ", which a token of the application does not cover. Without it, "
+                        + "the application could not start. An administrator can replace that token, or go on with unreadable=accept"))
+                .orElse(null);
     }
 
     /** A rollback brings values back as they were stored. Returns their names by the id of their key. */

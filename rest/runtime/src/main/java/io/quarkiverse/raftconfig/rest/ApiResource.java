@@ -105,7 +105,7 @@ public class ApiResource {
         this.writes = new PropertyWrites(client, writeResponses);
         this.rollbacks = new Rollbacks(writeResponses, client);
         this.plans = new PlanOperations(writeResponses, client);
-        this.retirements = new Retirements(node, client, writeResponses);
+        this.retirements = new Retirements(node, client, writeResponses, tokenSettings);
         this.proposals = new Proposals(responses, writeResponses, client, node, retirements::requireStopped);
         this.history = new HistoryReads(responses, client, node);
         this.files = new PropertyFiles(responses, writeResponses, client, shadows, usages.uses(),

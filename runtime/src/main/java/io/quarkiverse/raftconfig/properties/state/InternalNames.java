@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.properties.state;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.stream.Stream;
@@ -47,6 +49,14 @@ public final class InternalNames {
     static Stream<Property> in(NavigableMap<String, Property> properties) {
         return PREFIXES.stream().flatMap(it -> ConfigTable.below(it, properties).values().stream())
                 .filter(it -> contain(it.name()));
+    }
+
+    /** The properties for which an encrypted value is planned or proposed. */
+    static Set<String> withEncryptedValues(NavigableMap<String, Property> properties) {
+        return !mayBeIn(properties) ? Set.of()
+                : Stream.of(Plan.AT, Plan.UNTIL, Proposal.PREFIX).flatMap(it -> ConfigTable.below(it, properties).values().stream())
+                        .filter(it -> EncryptedValue.isEncrypted(it.value())).map(it -> propertyOf(it.name()))
+                        .collect(Collectors.toSet());
     }
 
     static ConfigTable without(long revision, TreePMap<String, Property> properties) {

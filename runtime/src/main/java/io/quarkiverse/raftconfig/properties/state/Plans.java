@@ -293,12 +293,6 @@ public final class Plans {
                 .anyMatch(Plan::isOfState);
     }
 
-    /** The properties for which a secret is planned. */
-    static Set<String> withEncryptedValues(PublishedState state) {
-        return stored(state.properties()).filter(it -> EncryptedValue.isEncrypted(it.value())).map(it -> nameOf(it.name()))
-                .collect(Collectors.toSet());
-    }
-
     static Stream<Plan> stored(PublishedState state) {
         return stored(state.properties()).map(Plan::of).filter(Objects::nonNull);
     }

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.properties.state;
 
+import java.util.stream.Stream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -204,7 +205,11 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
     /** Those of its {@link #names} that somebody has changed since it was made. */
     List<String> changedSince(PublishedState state) {
         Set<String> changed = state.history().changedAfter(revision);
-        return changes.stream().map(Change::name).filter(name -> {
+        String retired = retires();
+        // A retirement would also remove what its approver has not seen.
+        Stream<String> later = retired == null ? Stream.empty()
+                : state.properties().keySet().stream().filter(name -> Plans.nameOf(name).startsWith(Name.withProfile(retired, "")));
+        return Stream.concat(changes.stream().map(Change::name), later).filter(name -> {
             Property now = state.find(name);
             return changed.contains(name) || (now != null && now.revision() >= revision);
         }).map(Plans::nameOf).distinct().toList();

@@ -1,5 +1,9 @@
 package io.quarkiverse.raftconfig.properties.state;
 
+import io.quarkiverse.raftconfig.properties.name.Name;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.Objects;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -215,14 +219,28 @@ public final class PublishedState {
                 || history.newestFirst().stream().anyMatch(ClearStates::hasEncrypted);
     }
 
-    /** True for a property whose value or plan is encrypted, and for the names of its plans and proposals. */
+    /**
+     * True for the names that must not get a value in clear text: their value is encrypted, or a planned or proposed one is. So is
+     * another form of the same list, or the shared value that they would override. The names of plans and proposals count as their
+     * properties.
+     */
     public Predicate<String> encryptedNames() {
-        Set<String> planned = Plans.withEncryptedValues(this);
-        return name -> {
-            String meant = InternalNames.propertyOf(name);
-            Property property = find(meant);
-            return planned.contains(meant) || (property != null && EncryptedValue.isEncrypted(property.value()));
-        };
+        Set<String> pending = InternalNames.withEncryptedValues(properties());
+        return name -> standingFor(InternalNames.propertyOf(name)).anyMatch(it -> {
+            Property property = find(it);
+            return pending.contains(it) || (property != null && EncryptedValue.isEncrypted(property.value()));
+        });
+    }
+
+    /** {@code name}, and the other names whose value it can replace. */
+    private static Stream<String> standingFor(String name) {
+        Name parsed = Name.of(name);
+        String plain = parsed.withoutProfile();
+        Stream<String> byProfile = parsed.profile() == null ? Stream.of(name) : Stream.of(name, Name.withProfile("prod", plain), plain);
+        return byProfile.flatMap(it -> {
+            String list = Name.of(it).list();
+            return list == null ? Stream.of(it, it + "[0]") : Stream.of(it, list, list + "[0]");
+        });
     }
 
     /** The same state with other properties and history, for instance with secrets in clear text. */

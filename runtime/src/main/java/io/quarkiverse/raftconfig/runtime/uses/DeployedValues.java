@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.runtime.uses;
 
+import io.smallrye.config.SysPropConfigSource;
+import io.smallrye.config.EnvConfigSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -57,7 +59,10 @@ public record DeployedValues(Usages usages) {
     }
 
     private static boolean isOfEnvironment(Shadows.Value value) {
-        return value.winner().ordinal() >= ENVIRONMENT_ORDINAL;
+        String source = String.valueOf(value.winner().source());
+        // CONFIG_ORDINAL can give them a lower one.
+        return value.winner().ordinal() >= ENVIRONMENT_ORDINAL || source.startsWith(EnvConfigSource.NAME)
+                || source.startsWith(SysPropConfigSource.NAME);
     }
 
     /** The values as if nothing were stored. Of the environment, it shows only that a declared name is set there. */
@@ -68,9 +73,14 @@ public record DeployedValues(Usages usages) {
             Shadows.Value value = orDefault(name, usages.shadows().deployedValue(name));
             if (value != null && (declared.contains(name) || !isOfEnvironment(value))) {
                 all.add(new Description.Deployed(name, isHidden(name, value, false) ? null : value.text(),
-                        String.valueOf(value.winner().source()), value.winner().ordinal()));
+                        withoutDirectory(String.valueOf(value.winner().source())), value.winner().ordinal()));
             }
         });
         return all;
+    }
+
+    /** The name of a source has the URL of its file. */
+    private static String withoutDirectory(String source) {
+        return source.replaceFirst("=.*/", "=");
     }
 }

@@ -91,6 +91,33 @@ class StoreIT {
     }
 
     @Test
+    void theTokenOfAnOwnerNeedsAnOwnValueOnlyForTheSharedSecretsThatTheServiceReads() {
+        try (Replica store = store(); Replica orders = process("orders", ThreeReplicas.app())) {
+            // given a shared secret that the service reads, and one that it does not
+            store.writeFile("config/application.properties", StorePage.blocks("Passwords").get(0));
+            store.set("OLGA_PASSWORD", "of-olga");
+            store.set(ADMIN_PASSWORD, "of-admin");
+            store.set("quarkus.raft-config.secrets.key", Cluster.secret());
+            start(store);
+            assertThat(put(as("admin", store), "mailer.password", "Shared")).isEqualTo(201);
+            assertThat(put(as("admin", store).queryParam("secret", true), "shop.banner", "Shared")).isEqualTo(201);
+
+            // when it starts with the two settings that its owner gets, then it fails because of the first one
+            JsonPath token = as("olga", store).post(TOKENS).then().statusCode(201).extract().jsonPath();
+            orders.set("quarkus.raft-config.follow", token.getString("follow"));
+            orders.set("QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN", token.getString("token"));
+            orders.start();
+            soon().untilAsserted(() -> assertThat(orders.log()).content().contains("these stored secrets: shop.banner."));
+            orders.kill();
+
+            // until it has its own value
+            assertThat(put(as("olga", store), "%orders.shop.banner", "Own")).isEqualTo(201);
+            start(orders);
+            assertThat(Api.injectedBanner(orders)).isEqualTo("Own");
+        }
+    }
+
+    @Test
     void aServiceWithItsTokenGetsOnlyItsOwnAlsoAfterARestore() throws IOException {
         try (Replica store = store(); Replica orders = process("orders", ThreeReplicas.app())) {
             // given a store with the secrets of two applications

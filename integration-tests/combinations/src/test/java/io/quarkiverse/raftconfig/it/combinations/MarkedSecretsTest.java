@@ -84,6 +84,21 @@ class MarkedSecretsTest {
     }
 
     @Test
+    void whatTakesItsPlaceIsSecretToo() {
+        // given a list in one value, a shared value, and a proposed one
+        Installation installation = new Installation(Safeguard.APPROVED);
+        WiredNode member = installation.member();
+        List.of("%orders.pins", "pin", "shop.fee").forEach(name -> installation.json(member, put(name, 1).query("secret", true)));
+
+        for (String name : List.of("%orders.pins[1]", "%orders.pin", "%prod.pin", "shop.fee")) {
+            assertThat(installation.json(member, put(name, VALUE)).toString()).doesNotContain(VALUE);
+        }
+
+        assertThat(member.stored().toString()).doesNotContain(VALUE);
+        assertThat(installation.json(member, put("%billing.pins", VALUE)).toString()).contains(VALUE);
+    }
+
+    @Test
     void anExportedFileImportsWithoutAChange() {
         Installation installation = new Installation(Safeguard.DIRECT);
         WiredNode member = installation.member();

@@ -114,6 +114,21 @@ class RetirementsTest {
     }
 
     @Test
+    void itsProposalIsOutdatedByANewProperty() {
+        Installation installation = withTwoApplications();
+        WiredNode member = installation.member();
+        installation.json(member, put("%orders.shop.fee", 1).inEmergency());
+        JsonNode proposal = installation.json(member, retire()).at("/proposal/revision");
+
+        installation.json(member, put("%orders.unseen", 1));
+
+        assertThat(installation.send(member, new Exchange("POST", "proposals/" + proposal + "/approval").by("ben")).status())
+                .isEqualTo(412);
+        assertThat(installation.json(member, Exchange.get("proposals")).at("/proposals/0/changedSince"))
+                .hasToString("[\"%orders.unseen\"]");
+    }
+
+    @Test
     void itObeysIfMatch() {
         Installation installation = withTwoApplications();
 

@@ -59,6 +59,10 @@ class TokensOfOwnersTest {
         // but not once the application has its own value
         installation.json(member, put("%orders.shop.password", 2).query("await", "applied"));
         assertThat(installation.send(member, put("shop.password", 1)).status()).isEqualTo(201);
+
+        // which it then has to keep
+        assertThat(installation.send(member, new Exchange("DELETE", "properties/%orders.shop.password")).toString())
+                .contains("422", "hides the shared secret shop.password");
     }
 
     @Test

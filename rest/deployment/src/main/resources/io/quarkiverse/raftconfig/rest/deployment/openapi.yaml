@@ -2747,7 +2747,7 @@ components:
       items: {type: integer, format: int64}
     RaftConfigNeedsAdmin:
       type: boolean
-      description: '`true` if approvals are on, and only an administrator could approve a write with this name. Otherwise missing.'
+      description: '`true` if approvals are on, and only an administrator could approve a write with this name, or a team for its own log level. Otherwise missing.'
     RaftConfigNeedsApproval:
       type: boolean
       description: >-
@@ -2806,7 +2806,7 @@ components:
         changedSince: {type: array, description: Its properties that have changed since. Missing if there are none., items: {type: string}}
         needsAdminFor:
           type: array
-          description: Its properties that only administrators may write, so that its approver must be one. Missing if there are none.
+          description: Its properties that only administrators may write, so that its approver must be one. A team may approve its own log levels anyway. Missing if there are none.
           items: {type: string}
         failedTrial:
           type: object

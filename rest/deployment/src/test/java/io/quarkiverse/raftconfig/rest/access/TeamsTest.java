@@ -255,6 +255,7 @@ class TeamsTest {
 
         by("usurper").get(API + "caller").then().body("applications", empty()).body("read", empty());
         by("root").delete(API + "applications/staging").then().statusCode(400);
+        by("root").delete(API + "applications/eu").then().statusCode(400);
     }
 
     @Test

@@ -67,7 +67,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         profiles.stream().filter(profile -> !profile.equals(application) && isApplication(profile))
                 .forEach(profile -> call.checks().addViolation("profiles", "must not have " + profile
                         + ", which is another application. The token would read its properties and secrets"));
-        rejectProfile(call, application, client.state(),
+        rejectProfile(call, application, client.state(), settings,
                 "which would read its properties and secrets. Choose another name, or withdraw that token");
         String comment = call.checks().comment(body);
         if (comment != null && !PropertyValue.isUnicode(comment)) {
@@ -83,7 +83,10 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
     }
 
     /** An application and a profile are stored alike. */
-    static void rejectProfile(Call call, String application, VisibleState state, String advice) {
+    static void rejectProfile(Call call, String application, VisibleState state, TokenSettings settings, String advice) {
+        if (settings.profilesOfOwners().contains(application) && !PropertyName.isStandardProfile(application)) {
+            call.checks().addViolation("application", "is a profile in quarkus.raft-config.rights.applications.profiles");
+        }
         state.tokens().stream().filter(it -> it.scope().sharesProfile(application)).findFirst()
                 .ifPresent(it -> call.checks().addViolation("application", "is a profile of the token " + it.id() + " of "
                         + it.scope().application()

@@ -32,14 +32,14 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Removes all that the store has of an application, in one revision. */
-public record Retirements(Node node, ConfigClient client, WriteResponses writeResponses) {
+public record Retirements(Node node, ConfigClient client, WriteResponses writeResponses, TokenSettings settings) {
 
     private static final String NOTE = "The history keeps the removed values, secrets too, until it drops their revisions. So do "
             + "earlier backups. A rollback can bring back the properties, but not the tokens";
 
     public Uni<ResponseBuilder> retire(Call call, String application) {
         ApplicationTokens.requireOwner(call, application, node);
-        ApplicationTokens.rejectProfile(call, application, client.state(), "so it can't be retired. Withdraw that token first");
+        ApplicationTokens.rejectProfile(call, application, client.state(), settings, "so it can't be retired. Withdraw that token first");
         WriteRequest request = WriteRequest.of(call, "dryRun", "approval", "comment");
         request.rejectIfNoneMatch(call.checks());
         call.throwIfInvalid();
