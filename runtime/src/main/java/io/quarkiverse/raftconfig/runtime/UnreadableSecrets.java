@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -28,6 +27,7 @@ import io.quarkiverse.raftconfig.runtime.schema.References;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.LivePart;
+import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
@@ -106,7 +106,8 @@ final class UnreadableSecrets implements LivePart {
     }
 
     private @Nullable ConfigValue deployed(String name) {
-        return SeenReads.unseen(() -> SecretKeys.doUnlocked(() -> Expressions.withoutExpansion(() -> otherSources.apply(name))));
+        return SeenReads
+                .unseen(() -> SecretKeys.doUnlocked(() -> Expressions.withoutExpansion(() -> otherSources.apply(name))));
     }
 
     /** An expression such as <code>${db.password:none}</code> would give its default. */

@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.writes;
 
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,6 +10,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Refused.Violation;
@@ -89,7 +90,8 @@ record SecretReaders(Node node, WriteValidator validator) {
                         .anyMatch(scope -> scope.application().equals(application) && !scope.readsSharedSecrets()))
                 .findFirst()
                 .map(shared -> new Violation(PropertyName.printable(name), "hides the shared secret "
-                        + PropertyName.printable(shared.name()) + ", which a token of the application does not cover. Without it, "
+                        + PropertyName.printable(shared.name())
+                        + ", which a token of the application does not cover. Without it, "
                         + "the application could not start. An administrator can replace that token, or go on with unreadable=accept"))
                 .orElse(null);
     }

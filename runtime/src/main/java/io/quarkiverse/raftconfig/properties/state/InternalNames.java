@@ -1,9 +1,9 @@
 package io.quarkiverse.raftconfig.properties.state;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.pcollections.TreePMap;
@@ -54,7 +54,8 @@ public final class InternalNames {
     /** The properties for which an encrypted value is planned or proposed. */
     static Set<String> withEncryptedValues(NavigableMap<String, Property> properties) {
         return !mayBeIn(properties) ? Set.of()
-                : Stream.of(Plan.AT, Plan.UNTIL, Proposal.PREFIX).flatMap(it -> ConfigTable.below(it, properties).values().stream())
+                : Stream.of(Plan.AT, Plan.UNTIL, Proposal.PREFIX)
+                        .flatMap(it -> ConfigTable.below(it, properties).values().stream())
                         .filter(it -> EncryptedValue.isEncrypted(it.value())).map(it -> propertyOf(it.name()))
                         .collect(Collectors.toSet());
     }

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.properties.state;
 
-import java.util.stream.Stream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -208,7 +208,8 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
         String retired = retires();
         // A retirement would also remove what its approver has not seen.
         Stream<String> later = retired == null ? Stream.empty()
-                : state.properties().keySet().stream().filter(name -> Plans.nameOf(name).startsWith(Name.withProfile(retired, "")));
+                : state.properties().keySet().stream()
+                        .filter(name -> Plans.nameOf(name).startsWith(Name.withProfile(retired, "")));
         return Stream.concat(changes.stream().map(Change::name), later).filter(name -> {
             Property now = state.find(name);
             return changed.contains(name) || (now != null && now.revision() >= revision);

@@ -1,15 +1,12 @@
 package io.quarkiverse.raftconfig.properties.state;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.Objects;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -17,6 +14,7 @@ import org.pcollections.TreePMap;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.RevisionCompacted;
+import io.quarkiverse.raftconfig.properties.name.Name;
 
 /**
  * The state after a log entry, as it is stored: secrets may be encrypted, and plans, proposals and tokens are properties with
@@ -220,8 +218,10 @@ public final class PublishedState {
     }
 
     /**
-     * True for the names that must not get a value in clear text: their value is encrypted, or a planned or proposed one is. So is
-     * another form of the same list, or the shared value that they would override. The names of plans and proposals count as their
+     * True for the names that must not get a value in clear text: their value is encrypted, or a planned or proposed one is. So
+     * is
+     * another form of the same list, or the shared value that they would override. The names of plans and proposals count as
+     * their
      * properties.
      */
     public Predicate<String> encryptedNames() {
@@ -236,7 +236,8 @@ public final class PublishedState {
     private static Stream<String> standingFor(String name) {
         Name parsed = Name.of(name);
         String plain = parsed.withoutProfile();
-        Stream<String> byProfile = parsed.profile() == null ? Stream.of(name) : Stream.of(name, Name.withProfile("prod", plain), plain);
+        Stream<String> byProfile = parsed.profile() == null ? Stream.of(name)
+                : Stream.of(name, Name.withProfile("prod", plain), plain);
         return byProfile.flatMap(it -> {
             String list = Name.of(it).list();
             return list == null ? Stream.of(it, it + "[0]") : Stream.of(it, list, list + "[0]");

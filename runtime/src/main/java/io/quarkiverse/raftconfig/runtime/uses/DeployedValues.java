@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.runtime.uses;
 
-import io.smallrye.config.SysPropConfigSource;
-import io.smallrye.config.EnvConfigSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +13,8 @@ import io.quarkiverse.raftconfig.properties.name.LogLevel;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.SysPropConfigSource;
 
 /** What the application on this node gets from other config sources, for properties that it declares and for log levels. */
 public record DeployedValues(Usages usages) {

@@ -39,7 +39,8 @@ public record Retirements(Node node, ConfigClient client, WriteResponses writeRe
 
     public Uni<ResponseBuilder> retire(Call call, String application) {
         ApplicationTokens.requireOwner(call, application, node);
-        ApplicationTokens.rejectProfile(call, application, client.state(), settings, "so it can't be retired. Withdraw that token first");
+        ApplicationTokens.rejectProfile(call, application, client.state(), settings,
+                "so it can't be retired. Withdraw that token first");
         WriteRequest request = WriteRequest.of(call, "dryRun", "approval", "comment");
         request.rejectIfNoneMatch(call.checks());
         call.throwIfInvalid();
