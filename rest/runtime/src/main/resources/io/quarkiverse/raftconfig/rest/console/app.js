@@ -1,5 +1,6 @@
 import { html, nothing, render } from './lit/lit-html.js';
 import { ref } from './lit/directives/ref.js';
+import { address, addressOf, place } from './address.js';
 import { Api, LoginNeeded, OtherUser, Problem, Unreachable } from './api.js';
 import { Applications } from './applications.js';
 import { Choice } from './choice.js';
@@ -10,10 +11,12 @@ import { changeOf, Drafts } from './drafts.js';
 import { badge, banner, paint, tabTitle } from './environment.js';
 import { Failures } from './failures.js';
 import { Files } from './files.js';
+import { Frame } from './frame.js';
 import { History } from './history.js';
 import { loginPage } from './login.js';
 import { News } from './news.js';
 import { Overview } from './overview.js';
+import { problem } from './parts.js';
 import { phrase } from './phrases.js';
 import { Plans } from './plans.js';
 import { Properties } from './properties-model.js';
@@ -21,10 +24,13 @@ import { PropertiesPage } from './properties.js';
 import { Proposals } from './proposals.js';
 import { Review } from './review.js';
 import { Rollbacks } from './rollbacks.js';
+import { secrecy } from './secrets.js';
 import { Session } from './session.js';
+import { Setup } from './setup.js';
 import { language, t } from './texts.js';
 import { followTranslations } from './translations.js';
 import { UncheckedQuestion } from './unchecked.js';
+import { visible } from './visible.js';
 import { make } from './writes.js';
 
 const TOAST_MILLIS = 10_000;
@@ -32,8 +38,10 @@ const TOAST_MILLIS = 10_000;
 /** Connects the parts of the console, and has what they share. */
 export class App {
     api = new Api((applications) => this.#unchecked.ask(applications));
-    properties = new Properties();
+    properties = new Properties((name) => this.choice.seesAll(name));
     applications = new Applications(this);
+    frame = new Frame(this);
+    /** @type {Choice} */
     choice = new Choice(this);
     failures = new Failures(this);
     drafts = new Drafts(this);
@@ -43,8 +51,9 @@ export class App {
     review = new Review(this);
     rollbacks = new Rollbacks(this);
     history = new History(this);
+    setup = new Setup(this);
     session = new Session(this);
-    /** @type {string[]} the parts of the address after `#/` */
+    /** @type {string[]} the parts of the address after the frame */
     route = [];
 
     #files = new Files(this);
@@ -60,6 +69,7 @@ export class App {
         history: this.history,
         cluster: new Cluster(this),
         files: this.#files,
+        setup: this.setup,
         // Last, because it appears by itself, and must not move the others.
         proposals: this.proposals,
     };
@@ -81,6 +91,7 @@ export class App {
         addEventListener('beforeunload', (event) => this.drafts.all.size > 0 && !this.session.login && event.preventDefault(), {
             signal,
         });
+        addEventListener('resize', () => this.update(), { signal });
         addEventListener('dragover', (event) => event.preventDefault(), { signal });
         addEventListener('drop', (event) => this.#dropped(event), { signal });
         followTranslations(this.#root, signal);
@@ -131,13 +142,13 @@ export class App {
      * @param {string} name
      */
     show(name) {
-        const address = this.choice.address(name);
-        if (location.hash === address) {
+        const wanted = addressOf(name);
+        if (location.hash === wanted) {
             this.enter();
             this.focus('value');
         } else {
             addEventListener('hashchange', () => this.focus('value'), { once: true });
-            location.hash = address;
+            location.hash = wanted;
         }
     }
 
@@ -153,7 +164,13 @@ export class App {
     }
 
     #navigated() {
-        this.route = location.hash.replace(/^#\/?/, '').split('/').map(decoded);
+        const { frame, route } = place();
+        if (frame !== this.frame.name) {
+            this.#files.forget();
+        }
+        this.frame.name = frame;
+        this.route = route;
+        this.setup.leave();
         this.review.close();
         // An offer to undo belongs to the page on which it was made.
         this.#toast = null;
@@ -180,8 +197,13 @@ export class App {
             this.#home = this.choice.isShared ? 'overview' : 'properties';
             queueMicrotask(() => this.refreshPage().catch(() => {})); // It is repeated soon.
         }
-        const name = Object.hasOwn(this.#pages, this.route[0]) ? this.route[0] : this.#home;
-        return name ? this.#pages[name] : undefined;
+        const [page] = this.route;
+        if (Object.hasOwn(this.#pages, page) && (page !== 'setup' || this.setup.isAvailable)) {
+            return this.frame.isReadable ? this.#pages[page] : undefined;
+        } else if (this.frame.name && isKnown) {
+            this.frame.open();
+        }
+        return this.#home && !this.frame.name ? this.#pages[this.#home] : undefined;
     }
 
     /**
@@ -200,6 +222,18 @@ export class App {
     async storeETag() {
         const query = { prefix: this.session.caller.read[0], limit: 1 };
         return `"${(await this.api.get('properties', { query })).revision}"`;
+    }
+
+    /**
+     * Other teams write all the time. That does not outdate the preview of a change of one application.
+     *
+     * @param {string} eTag of the store at the time of the preview
+     * @returns {Promise<string>} the present one, if no own property has changed since
+     */
+    async renewed(eTag) {
+        const prefix = this.choice.ownPrefix;
+        const page = prefix && (await this.api.get('revisions', { query: { prefix, limit: 1 } }));
+        return page && (page.revisions[0]?.revision ?? 0) <= Number(eTag.slice(1, -1)) ? `"${page.revision}"` : eTag;
     }
 
     /**
@@ -300,7 +334,7 @@ export class App {
                 return left().map((draft) => changeOf(draft, properties));
             },
             get conflicts() {
-                return outdated();
+                return secrecy(left(), drafts.secrets) === 'mixed' ? [problem(t('secretsAlone'))] : outdated();
             },
             comment: [...new Set(reviewed.map((draft) => draft.comment).filter(Boolean))].join('; '),
             typed: (comment) => names.forEach((name) => drafts.explain(name, comment)),
@@ -327,7 +361,7 @@ export class App {
         const file = event.dataTransfer?.files[0];
         if (file) {
             event.preventDefault();
-            location.hash = '#/files';
+            location.hash = address(['files']);
             this.#files.read(file);
         }
     }
@@ -337,14 +371,9 @@ export class App {
         const { text, undo } = this.#toast ?? {};
         return html`<link rel="stylesheet" href=${new URL('console.css', import.meta.url).href} />
             <div class="console" lang=${language}>
-                ${this.#header()} ${login ? nothing : [banner(status), this.#overview.banners(), this.#news.render()]}
-                <main>
-                    ${login
-                        ? loginPage(this, login.token)
-                        : caller.read.length
-                          ? (this.#page?.render() ?? html`<p class="notice muted">${t('loading')}</p>`)
-                          : noRights(caller)}
-                </main>
+                ${this.#header()} ${this.frame.render()}
+                ${login ? nothing : [banner(status), this.#overview.banners(), this.#news.render()]}
+                <main>${login ? loginPage(this, login.token) : caller.read.length ? this.#main() : noRights(caller)}</main>
                 <div class="toasts">
                     <p class=${this.#toast ? 'toast' : 'toast away'} role="status">
                         ${text}
@@ -365,6 +394,14 @@ export class App {
             </div>`;
     }
 
+    #main() {
+        return this.frame.isReadable
+            ? (this.#page?.render() ?? html`<p class="notice muted">${t('loading')}</p>`)
+            : html`<p class="notice">
+                  ${visible(t('frameNotVisible', { name: this.frame.application ?? t('frame.shared') }))}
+              </p>`;
+    }
+
     #header() {
         const current = this.#page;
         const { isLive, environment, login } = this.session;
@@ -373,11 +410,13 @@ export class App {
         const proposed = this.proposals.size;
         // Most applications need no approvals, and have a store of their own.
         const isUseful = (/** @type {unknown} */ page) =>
-            page === this.proposals ? proposed > 0 : page !== this.#overview || this.choice.isShared;
+            (page !== this.proposals || proposed > 0) &&
+            (page !== this.#overview || this.choice.isShared) &&
+            (page !== this.setup || this.setup.isAvailable);
         const pages = Object.entries(this.#pages).filter(([, page]) => page === current || isUseful(page));
         // Within the Dev UI, the title is not ours.
         if (environment && this.#root.host.parentElement === document.body) {
-            document.title = tabTitle(environment);
+            document.title = tabTitle(environment, this.frame.application);
         }
         return html`<header class="top" ${ref((element) => paint(element, environment))}>
             <img src=${new URL('icon.svg', import.meta.url).href} alt="" width="28" height="28" />
@@ -386,7 +425,7 @@ export class App {
             <nav aria-label=${t('title')}>
                 ${pages.map(
                     ([name, page]) =>
-                        html`<a href=${`#/${name}`} aria-current=${page === current ? 'page' : 'false'}
+                        html`<a href=${address([name])} aria-current=${page === current ? 'page' : 'false'}
                             >${t(`page.${name}`)}${page === this.proposals && proposed
                                 ? html` <b class="badge">${proposed}</b>`
                                 : nothing}</a
@@ -443,13 +482,4 @@ function noRights(caller) {
         <h2>${t('noRights')}</h2>
         <p>${t('noRightsHint', { name: caller.name })}</p>
     </section>`;
-}
-
-/** @param {string} text which a user may have typed into the address */
-function decoded(text) {
-    try {
-        return decodeURIComponent(text);
-    } catch {
-        return text;
-    }
 }

@@ -1,5 +1,5 @@
 import { now } from './clock.js';
-import { profiled } from './names.js';
+import { profiled, profileOf } from './names.js';
 import { Part } from './part.js';
 
 /**
@@ -50,6 +50,8 @@ export class Applications extends Part {
     #readAt = 0;
     /** @type {WeakMap<object, string[]>} for a list of all properties, the profiles of the stored ones */
     #profiles = new WeakMap();
+    /** @type {{ all: unknown, caller: unknown, environment: unknown, profiles: string[] } | undefined} */
+    #shared;
     #isReading = false;
 
     /** Never fails. */
@@ -101,10 +103,45 @@ export class Applications extends Part {
         return this.all.flatMap(({ name, builds }) => builds.map((build) => ({ application: name, build })));
     }
 
+    /** The profiles that are not the name of an application, as far as this page knows. */
+    get sharedProfiles() {
+        const { caller, environment } = this.app.session;
+        if (this.#shared?.all !== this.all || this.#shared.caller !== caller || this.#shared.environment !== environment) {
+            const here = environment?.application;
+            const names = new Set([here?.name, ...this.all.map(({ name }) => name)]);
+            const active = [...(here?.profiles ?? []), ...this.builds.flatMap(({ build }) => build.profiles)];
+            const profiles = new Set([...MODES, ...(caller.sharedProfiles ?? []), ...active.filter((it) => !names.has(it))]);
+            this.#shared = { all: this.all, caller, environment, profiles: [...profiles] };
+        }
+        return this.#shared.profiles;
+    }
+
+    /**
+     * @param {string} name of a property, or a prefix
+     * @returns {string | undefined} the application whose own property it is; undefined for a shared one
+     */
+    ownerOf(name) {
+        const profile = profileOf(name);
+        return profile && !this.sharedProfiles.includes(profile) ? profile : undefined;
+    }
+
+    /** The applications for which the user has a right of their own, also if they don't run. */
+    get ofUser() {
+        return this.app.session.caller.read.flatMap((prefix) => {
+            const owner = this.ownerOf(prefix);
+            return owner && prefix === `%${owner}.` ? owner : [];
+        });
+    }
+
+    /** All that the user can choose. */
+    get names() {
+        return [...new Set([...this.all.map(({ name }) => name), ...this.ofUser, ...this.absent, ...this.gone])].sort();
+    }
+
     /** The profiles that have stored values, but no running instance. They may be applications that are down. */
     get absent() {
         const { properties, session } = this.app;
-        const read = new Set([...MODES, ...this.builds.flatMap(({ application, build }) => [application, ...build.profiles])]);
+        const read = new Set([...this.sharedProfiles, ...this.all.map(({ name }) => name)]);
         const stored = this.#profiles.get(properties.all) ?? [
             ...new Set(properties.stored.map(({ name }) => profiled(name)[0].slice(1, -1))),
         ];

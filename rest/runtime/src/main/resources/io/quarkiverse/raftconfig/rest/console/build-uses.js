@@ -1,5 +1,6 @@
 import { html, nothing } from './lit/lit-html.js';
 import { candidates } from './applications.js';
+import { entryList } from './entries.js';
 import { profiled } from './names.js';
 import { value } from './parts.js';
 import { STORE } from './properties-model.js';
@@ -42,15 +43,15 @@ export function readBuildUses(api, { name, builds }, plain) {
  * @param {import('./applications.js').Application} application
  * @param {BuildUse[]} uses
  * @param {string} plain
- * @param {import('./session.js').Session} session
+ * @param {import('./app.js').App} app
  */
-export function buildUses({ name, builds }, uses, plain, session) {
+export function buildUses({ name, builds }, uses, plain, app) {
     return html`<div class="applied" role="status">
         ${builds.map((build) => {
             const use = uses.find(({ id }) => id === build.id);
             return html`<p>
                     <b translate="no">${visible(builds.length > 1 ? `${name} (${build.id})` : name)}</b>
-                    ${use ? described(use, build, plain, session) : t('loading')}
+                    ${use ? described(use, build, plain, app) : t('loading')}
                 </p>
                 ${build.restartPending.names.includes(plain) && !use?.property?.keptBy
                     ? html`<p class="pending">${t('keptUntilRestart')}</p>`
@@ -63,9 +64,9 @@ export function buildUses({ name, builds }, uses, plain, session) {
  * @param {BuildUse} use
  * @param {import('./applications.js').Build} build
  * @param {string} plain
- * @param {import('./session.js').Session} session
+ * @param {import('./app.js').App} app
  */
-function described({ failed, property }, build, plain, session) {
+function described({ failed, property }, build, plain, app) {
     if (build.failed.some(({ names }) => names?.includes(plain))) {
         // The details are below.
         return t('state.failed');
@@ -74,7 +75,7 @@ function described({ failed, property }, build, plain, session) {
     } else if (build.startupValues) {
         return t('use.startupValues');
     } else if (!property) {
-        return t(session.may('read', plain) ? 'use.deployed' : 'use.noOwn');
+        return notStored(build, plain, app);
     }
     const { name, rejectedBy, shadowedBy, effect, effective, keptBy } = property;
     if (rejectedBy) {
@@ -92,4 +93,31 @@ function described({ failed, property }, build, plain, session) {
     const [profile] = profiled(name);
     return html`${t('use.value')} ${value(property.value, property.masked)}
         <span class="muted">${profile ? t('storedFor', { profile: profile.slice(0, -1) }) : t('storedForAll')}</span>`;
+}
+
+/**
+ * What a build uses if the user sees no stored value.
+ *
+ * @param {import('./applications.js').Build} build
+ * @param {string} plain
+ * @param {import('./app.js').App} app
+ */
+function notStored(build, plain, app) {
+    const { choice, properties } = app;
+    // The page has the deployed values of the chosen build only.
+    const isKnown = choice.deployed !== undefined && build.id === choice.build?.id;
+    const other = isKnown ? properties.shown(plain).other : undefined;
+    const deployed =
+        other &&
+        html`${value(other.value ?? null, other.masked)}
+            <span class="muted">${t('from', { source: sourceName(other.source ?? '') })}</span>`;
+    const entries = isKnown ? properties.entries(plain) : [];
+    if (!choice.seesAll(plain)) {
+        return html`${t('use.noOwn')} ${deployed ? html`${t('withoutShared')} ${deployed}` : nothing}`;
+    } else if (deployed || entries.length) {
+        return html`${t('use.value')} ${deployed ?? entryList(app, plain, entries)}`;
+    } else if (properties.declarations(plain).length === 0) {
+        return t('use.nothingStored');
+    }
+    return t(isKnown ? 'use.none' : 'use.deployed');
 }

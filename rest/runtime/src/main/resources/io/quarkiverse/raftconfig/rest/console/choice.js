@@ -1,17 +1,17 @@
 import { html, nothing } from './lit/lit-html.js';
-import { live } from './lit/directives/live.js';
+import { SHARED } from './address.js';
 import { candidates, deciding } from './applications.js';
-import { addressOf, profiled } from './names.js';
+import { profiled } from './names.js';
 import { Part } from './part.js';
+import { select } from './parts.js';
 import { t } from './texts.js';
 
-/**
- * The application from whose view the page shows the properties: that of this node, unless the user chooses another. The
- * address is `#/properties/{name}/{application}`.
- */
+/** The build from whose view the page shows the properties: that of this node, unless the frame is another application. */
 export class Choice extends Part {
     /** @type {import('./applications.js').Application | undefined} undefined for the application of this node */
     other;
+    /** @type {import('./uses.js').Other[] | undefined} what {@link other} uses if nothing is stored; undefined if unknown */
+    deployed;
     /** Why the declarations are missing; empty if they are there. */
     problem = '';
     #buildId = '';
@@ -21,14 +21,16 @@ export class Choice extends Part {
     #shown;
     /** Whether the declarations have to be read when the properties are next shown. */
     #isDue = false;
+    /** How many instances ran at the last refresh. A new one may have other deployed values. */
+    #instances = 0;
 
     /** The name of the application of this node. */
-    get #here() {
+    get here() {
         return this.app.session.environment?.application.name ?? '';
     }
 
     get name() {
-        return this.other?.name ?? this.#here;
+        return this.other?.name ?? this.here;
     }
 
     /** Of {@link other}. One of an earlier version can't say what it declares. */
@@ -37,30 +39,44 @@ export class Choice extends Part {
         return builds.find(({ id }) => id === this.#buildId) ?? builds.find(({ profiles }) => profiles.length) ?? builds.at(0);
     }
 
+    /** Whether the frame is an application of which no instance is connected. */
+    get isStopped() {
+        const { applications } = this.app;
+        return this.other !== undefined && applications.isCurrent === true && !applications.find(this.other.name);
+    }
+
+    get #profilesHere() {
+        return this.app.session.environment?.application.profiles ?? [];
+    }
+
+    /** The first one wins. Those of an application that this page has not seen running are a guess. */
     get profiles() {
-        return this.build?.profiles ?? this.app.session.environment?.application.profiles ?? [];
+        const shared = this.#profilesHere.filter((profile) => profile !== this.here);
+        if (this.other) {
+            return this.build?.profiles ?? [this.other.name, ...(this.app.session.caller.sharedProfiles ?? shared)];
+        }
+        return this.app.frame.name === SHARED ? shared : this.#profilesHere;
     }
 
-    /** Whether this node only stores values for others, as the ready-made store does. */
-    get #isOnlyStore() {
-        return this.#declaredHere?.length === 0;
-    }
-
-    /** Whether several applications share the store, even if the others are all down. */
+    /** Whether several applications share the store, even if the others are all down or still to come. */
     get isShared() {
-        const { hasOthers, isCurrent } = this.app.applications;
-        const isNamedStore = this.#isOnlyStore && this.profiles.includes(this.#here);
-        return hasOthers || (isNamedStore && isCurrent === true && this.app.applications.absent.length > 0);
+        const { applications, frame, session } = this.app;
+        if (applications.hasOthers || frame.name || session.caller.applications?.length) {
+            return true;
+        }
+        // This node only stores values for others, as the ready-made store does.
+        const isOnlyStore = this.#declaredHere?.length === 0 && this.#profilesHere.includes(this.here);
+        return isOnlyStore && applications.isCurrent === true;
     }
 
     /** Whether the page shows what is stored, and not what one application reads. */
     get showsAll() {
-        return !this.other && this.#isOnlyStore && this.isShared;
+        return this.isShared && !this.app.frame.application;
     }
 
     /** @returns {string} such as `%orders.`; empty if the page makes no difference between own and shared values */
     get ownPrefix() {
-        return this.profiles.includes(this.name) && this.isShared && !this.showsAll ? `%${this.name}.` : '';
+        return this.app.frame.application && this.profiles.includes(this.name) ? `%${this.name}.` : '';
     }
 
     /**
@@ -70,6 +86,15 @@ export class Choice extends Part {
      */
     concerns(name) {
         return !this.isShared || (!this.showsAll && candidates(this, profiled(name)[1]).includes(name));
+    }
+
+    /**
+     * Whether the user may see all stored values that the application could get for a name.
+     *
+     * @param {string} plain without a profile
+     */
+    seesAll(plain) {
+        return !this.other || candidates(this, plain).every((name) => this.app.session.may('read', name));
     }
 
     /**
@@ -96,11 +121,6 @@ export class Choice extends Part {
         return this.showsAll && stored.revision === 0 && all.length === 1 ? all[0].name : stored.name;
     }
 
-    /** @param {string} name of a property, whose page keeps this choice */
-    address(name) {
-        return addressOf(name, this.other?.name);
-    }
-
     /** @param {import('./properties-model.js').Declaration[]} declarations of the application of this node */
     declareHere(declarations) {
         this.#declaredHere = declarations;
@@ -110,28 +130,39 @@ export class Choice extends Part {
 
     /** Follows the address and the running applications. */
     refresh() {
-        const { applications, properties, route, session } = this.app;
-        const [page, property = '', named] = route;
-        if (page === 'properties') {
-            const owner = applications.find(profiled(property)[0].slice(1, -1));
-            // A team may see only its own application.
-            const first = session.may('read', `%${this.#here}.`) ? undefined : applications.all.at(0);
-            const name = owner?.name ?? named ?? this.other?.name ?? first?.name;
-            const stopped = name === this.other?.name ? this.other : undefined;
-            this.other = name === this.#here ? undefined : (applications.find(name) ?? stopped);
-        }
-        properties.activate(this.profiles, this.other !== undefined);
-        const key = JSON.stringify([this.other?.name, this.build?.id]);
+        const { applications, frame, properties, route } = this.app;
+        frame.settle();
+        this.other = this.#find(frame.application);
+        // The profiles of an earlier version are unknown.
+        const own = frame.application && this.profiles.length ? this.profiles : undefined;
+        properties.activate(this.profiles, frame.name === SHARED ? applications.sharedProfiles : own, Boolean(this.other));
+        const key = JSON.stringify([this.other?.name, this.build?.id, this.showsAll]);
         if (this.#declaredHere && key !== this.#shown) {
             this.#shown = key;
-            this.problem = this.other ? t('loading') : '';
+            this.problem = this.build ? t('loading') : '';
+            this.deployed = undefined;
             properties.deploy([]);
-            properties.declare(this.other ? [] : this.#declaredHere);
+            properties.declare(this.other || this.showsAll ? [] : this.#declaredHere);
             this.#isDue = true;
         }
-        if (this.#isDue && page === 'properties') {
+        const instances = applications.find(this.other?.name)?.instances ?? 0;
+        this.#isDue ||= instances > this.#instances;
+        this.#instances = instances;
+        if (this.#isDue && route[0] === 'properties' && (instances > 0 || !this.other)) {
             this.#load();
         }
+    }
+
+    /** @param {string | undefined} name of an application */
+    #find(name) {
+        const { applications, session } = this.app;
+        // A member shows its own values only to those who may read all names.
+        const isHere = name === this.here && (session.may('read', '') || !applications.find(name));
+        if (!name || isHere) {
+            return undefined;
+        }
+        const last = name === this.other?.name ? this.other : undefined;
+        return applications.find(name) ?? last ?? { name, instances: 0, lowestRevision: 0, builds: [] };
     }
 
     async #load() {
@@ -143,7 +174,9 @@ export class Choice extends Part {
                 this.other && (await this.app.api.get(`applications/${encodeURIComponent(this.name)}/schema`, { query }));
             if (schema && key === this.#shown) {
                 this.problem = '';
+                this.deployed = schema.deployed;
                 this.app.properties.declare(schema.declarations);
+                this.app.properties.deploy(this.deployed ?? []);
             }
         } catch (failure) {
             if (key === this.#shown) {
@@ -155,36 +188,17 @@ export class Choice extends Part {
         this.app.update();
     }
 
+    /** Its part of the bar with the frame. */
     render() {
-        if (!this.isShared) {
-            return nothing;
-        }
-        const names = new Set([this.#here, ...this.app.applications.all.map(({ name }) => name), this.name]);
         const builds = this.other?.builds.map(({ id }) => id) ?? [];
-        const label = (/** @type {string} */ name) => (name === this.#here && this.#isOnlyStore ? t('allStored') : name);
+        const isListShown = this.app.route[0] === 'properties';
         const chooseBuild = (/** @type {string} */ id) => {
             this.#buildId = id;
             this.refresh();
             this.app.update();
         };
-        return html`<div class="tools choice">
-            ${select('application', [...names], this.name, (name) => (location.hash = addressOf('', name)), label)}
-            ${builds.length > 1 ? select('build', builds, this.build?.id, chooseBuild) : nothing}
-            ${this.problem ? html`<span class="muted" role="status">${this.problem}</span>` : nothing}
-        </div>`;
+        const status = this.isStopped ? t('state.stopped') : isListShown ? this.problem : '';
+        return html`${builds.length > 1 && isListShown ? select('build', builds, this.build?.id, chooseBuild) : nothing}
+        ${status && this.app.frame.isReadable ? html`<span class="muted" role="status">${status}</span>` : nothing}`;
     }
-}
-
-/**
- * @param {string} id also the name of its text
- * @param {string[]} values
- * @param {string | undefined} chosen
- * @param {(value: string) => void} choose
- * @param {(value: string) => string} [label]
- */
-function select(id, values, chosen, choose, label = String) {
-    return html`<label for=${id}>${t(id)}</label>
-        <select id=${id} translate="no" @change=${(/** @type {any} */ event) => choose(event.target.value)}>
-            ${values.map((value) => html`<option value=${value} .selected=${live(value === chosen)}>${label(value)}</option>`)}
-        </select>`;
 }

@@ -2,7 +2,8 @@ import { isTemporary, Problem } from './api.js';
 import { missingChecks, sideEffects } from './effects.js';
 import { Part } from './part.js';
 import { dateTime } from './parts.js';
-import { violations } from './problems.js';
+import { mustBeSecret, violations } from './problems.js';
+import { secrecy } from './secrets.js';
 import { t } from './texts.js';
 import { ownName } from './uses.js';
 import { make } from './writes.js';
@@ -38,6 +39,8 @@ const KEPT = 'raft-config-drafts ';
 export class Drafts extends Part {
     /** @type {Map<string, Draft>} */
     all = new Map();
+    /** @type {Set<string>} the names that the user has marked as secret, perhaps before typing a value */
+    secrets = new Set();
     #isSaving = false;
     /** @type {string | undefined} the user who made them */
     #user;
@@ -51,16 +54,40 @@ export class Drafts extends Part {
         const before = this.all.get(name);
         // A secret is hidden, so its field is empty at first.
         const original = property.masked ? '' : property.value;
-        const isBack = property.revision === (before?.base ?? property.revision) && value === original;
+        const isSecret = this.secrets.has(name);
+        const isBack = !isSecret && property.revision === (before?.base ?? property.revision) && value === original;
         if (isBack || (value === null && property.revision === 0)) {
             this.all.delete(name);
         } else {
-            const masked = property.masked || this.app.properties.declarations(name).some((it) => it.secret) || before?.masked;
+            const masked = isSecret || this.#isMasked(name) || before?.masked;
             // What was found out about the earlier text is shown until the new one is checked.
             const base = before?.base ?? property.revision;
             this.all.set(name, { ...before, name, value, base, masked: masked ?? false });
         }
         this.app.update();
+    }
+
+    /** @param {string} name */
+    #isMasked(name) {
+        const { properties } = this.app;
+        return properties.get(name).masked || properties.declarations(name).some((it) => it.secret);
+    }
+
+    /**
+     * A stored value that is marked is written again, to encrypt it.
+     *
+     * @param {string} name
+     * @param {boolean} isSecret
+     */
+    markSecret(name, isSecret) {
+        const draft = this.all.get(name);
+        const value = draft ? draft.value : this.app.properties.get(name).value;
+        this.secrets[isSecret ? 'add' : 'delete'](name);
+        if (draft) {
+            this.all.set(name, { ...draft, masked: false });
+        }
+        this.set(name, value);
+        this.check([name]);
     }
 
     /**
@@ -76,7 +103,10 @@ export class Drafts extends Part {
 
     /** @param {string[]} names */
     drop(names) {
-        names.forEach((name) => this.all.delete(name));
+        for (const name of names) {
+            this.all.delete(name);
+            this.secrets.delete(name);
+        }
         this.app.update();
     }
 
@@ -87,8 +117,10 @@ export class Drafts extends Part {
      */
     discard(names) {
         const dropped = names.flatMap((name) => this.all.get(name) ?? []);
+        const secrets = names.filter((name) => this.secrets.has(name));
         this.drop(names);
         this.app.say(t('discarded', { n: dropped.length }), () => {
+            secrets.forEach((name) => this.secrets.add(name));
             dropped.filter(({ name }) => !this.all.has(name)).forEach((draft) => this.all.set(draft.name, draft));
             this.app.update();
         });
@@ -130,7 +162,8 @@ export class Drafts extends Part {
             return;
         }
         try {
-            const options = { query: { dryRun: true }, body: transaction(drafts) };
+            const secret = secrecy(drafts, this.secrets) === 'all' || undefined;
+            const options = { query: { dryRun: true, secret }, body: transaction(drafts) };
             const checked = await this.app.api.ask('POST', 'transactions', options);
             for (const draft of drafts) {
                 const change = checked.changes?.find((/** @type {any} */ it) => it.name === draft.name) ?? {};
@@ -202,12 +235,19 @@ export class Drafts extends Part {
         const drafts = names.flatMap((name) => this.all.get(name) ?? []);
         const { properties } = this.app;
         const changes = drafts.map((draft) => changeOf(draft, properties));
-        const isUndoable = !names.some((name) => properties.get(name).masked);
+        const kind = secrecy(drafts, this.secrets);
+        if (kind === 'mixed') {
+            drafts[0].problem = t('secretsAlone');
+            this.app.update();
+            return false;
+        }
+        const isSecret = kind === 'all';
+        const isUndoable = !isSecret && !names.some((name) => properties.get(name).masked);
         const isProposal = drafts.some((draft) => draft.needsApproval);
         this.#isSaving = true;
         try {
             const write = { ...transaction(drafts), comment: comment || undefined };
-            const done = await make(this.app, write, options, isProposal);
+            const done = await make(this.app, write, { ...options, isSecret }, isProposal);
             if (!done.succeeded) {
                 await this.app.refresh(names);
                 return false;
@@ -254,7 +294,7 @@ export class Drafts extends Part {
     #saved({ name, value }, revision) {
         const now = this.all.get(name);
         if (now?.value === value) {
-            this.all.delete(name);
+            this.drop([name]);
         } else if (now) {
             now.base = value === null ? 0 : revision;
         }
@@ -267,6 +307,12 @@ export class Drafts extends Part {
     #reject(drafts, failure) {
         const names = drafts.map((draft) => draft.name);
         const found = failure instanceof Problem ? violations(failure, names) : [];
+        const [first] = names;
+        const mayMark = names.length === 1 && this.app.choice.isShared && !this.secrets.has(first) && this.#isMasked(first);
+        if (mayMark && failure instanceof Problem && mustBeSecret(failure)) {
+            this.markSecret(first, true);
+            return;
+        }
         const isAnswer = failure instanceof Problem && !isTemporary(failure);
         const rejected = { names, revision: isAnswer ? this.app.properties.revision : -1 };
         for (const draft of drafts) {
@@ -301,6 +347,7 @@ export class Drafts extends Part {
             if (this.#user !== undefined) {
                 this.keep();
                 this.all.clear();
+                this.secrets.clear();
             }
             this.#user = user;
             this.#restore();

@@ -90,12 +90,13 @@ function hasStrongerValue({ applications, properties }, application, name, remov
 /**
  * Why changes become a proposal, and who can approve it.
  *
+ * @param {import('./app.js').App} app
  * @param {Checked[]} changes
  */
-export function approvalNote(changes) {
+export function approvalNote({ session }, changes) {
     const names = (/** @type {Checked[]} */ list) => [...new Set(list.map(({ name }) => name))];
     const listed = names(changes.filter((change) => change.needsApproval));
-    const forAdmins = names(changes.filter((change) => change.needsAdmin));
+    const forAdmins = session.forAdmins(names(changes.filter((change) => change.needsAdmin)));
     const n = names(changes).length;
     return listed.length
         ? html`<p class="note">${listed.length < n ? t('allWait', { n, names: some(listed) }) : t('needsApproval')}</p>

@@ -1,14 +1,16 @@
 import { html, nothing } from './lit/lit-html.js';
 import { keyed } from './lit/directives/keyed.js';
+import { addressOf } from './address.js';
 import { conflict } from './conflict.js';
 import { allowed } from './constraints.js';
 import { changeOf } from './drafts.js';
 import { approvalNote, effects } from './effects.js';
 import { newElement } from './elements.js';
 import { valueField } from './field.js';
-import { groupsAround, segments } from './names.js';
+import { groupsAround, profiled, segments } from './names.js';
 import { Part } from './part.js';
 import { afterPause, changeList, whyField } from './parts.js';
+import { sharedNote } from './shared.js';
 import { t } from './texts.js';
 
 const CHECK_MILLIS = 250;
@@ -18,11 +20,10 @@ const KEY = '(?:(?!\\.\\.)[ !#-\\[\\]-~])+';
 /** Begins new elements of maps and lists. */
 export class NewElements extends Part {
     render() {
-        const { choice, properties, session } = this.app;
-
+        const { choice, frame, properties } = this.app;
         const all = properties.collections
             .map(({ name, isList }) => ({ name: choice.prefixFor(isList ? `${name}[` : name) + name, isList }))
-            .filter(({ name }) => session.may('write', `${name}.`));
+            .filter(({ name }) => frame.mayWrite(`${name}.`));
         return all.length === 0
             ? nothing
             : html`<h3>${t('newElement')}</h3>
@@ -54,8 +55,10 @@ export class ElementView extends Part {
         this.#name = name;
         this.#others = new Map();
         this.#added = new Set();
-        if (this.app.choice.other) {
-            // Other applications don't reveal their deployed values.
+        const { other, deployed = [] } = this.app.choice;
+        if (other) {
+            const [profile] = profiled(name);
+            this.#others = new Map(deployed.map((it) => [profile + it.name, it]));
             return;
         }
         try {
@@ -81,8 +84,8 @@ export class ElementView extends Part {
 
     /** All names below the element that have a value, or had one. */
     get #names() {
-        const all = [...this.app.properties.stored, ...this.#others.values(), ...this.#drafts].map(({ name }) => name);
-        return [...all, ...this.#added].filter((it) => it.startsWith(`${this.#name}.`));
+        const all = [...this.app.properties.stored, ...this.#drafts].map(({ name }) => name);
+        return [...all, ...this.#others.keys(), ...this.#added].filter((it) => it.startsWith(`${this.#name}.`));
     }
 
     /** @param {string} name */
@@ -148,15 +151,17 @@ export class ElementView extends Part {
         }
         const { drafts, properties, session } = this.app;
         const changed = this.#drafts;
+        const mayWrite = this.app.frame.mayWrite(`${name}.`);
         const isStored = properties.stored.some((it) => it.name.startsWith(`${name}.`));
         const explain = (/** @type {string} */ comment) => this.#drafts.forEach((it) => drafts.explain(it.name, comment));
         const isOutdated = changed.some((draft) => drafts.isOutdated(draft));
         const canSave = session.canWrite && changed.length > 0 && !isOutdated && !changed.some((draft) => this.#problem(draft));
-        return html`<a class="back" href="#/properties">← ${t('page.properties')}</a>
+        return html`<a class="back" href=${addressOf('')}>← ${t('page.properties')}</a>
             <h2 class="title" translate="no">${name}</h2>
             <p class="muted">${t('elementHint')}</p>
+            ${sharedNote(this.app, name)}
             <form class="editor parts" @submit=${(/** @type {SubmitEvent} */ event) => this.#save(event)}>
-                <fieldset ?disabled=${!session.may('write', `${name}.`)}>${keyed(name, this.#group(name))}</fieldset>
+                <fieldset ?disabled=${!mayWrite}>${keyed(name, this.#group(name))}</fieldset>
                 ${changed.filter((draft) => drafts.isOutdated(draft)).map((draft) => conflict(this.app, draft))}
                 ${isStored && changed.length ? changeList(changed.map((draft) => changeOf(draft, properties))) : nothing}
                 ${changed.length ? whyField(session.caller.name, changed[0].comment, explain) : nothing}
@@ -168,14 +173,14 @@ export class ElementView extends Part {
                               <button type="button" ?disabled=${!canSave} @click=${() => this.app.reviewDrafts(changed)}>
                                   ${t('saveOptions')}
                               </button>`
-                        : isStored
+                        : isStored && mayWrite
                           ? html`<button type="button" class="danger" @click=${() => this.#remove()}>${t('remove')}</button>`
                           : nothing}
                     <button class="primary" ?disabled=${!canSave}>
                         ${t(changed.some((draft) => draft.needsApproval) ? 'propose' : 'save')}
                     </button>
                 </footer>
-                ${effects(this.app, changed)} ${approvalNote(changed)}
+                ${effects(this.app, changed)} ${approvalNote(this.app, changed)}
             </form>`;
     }
 

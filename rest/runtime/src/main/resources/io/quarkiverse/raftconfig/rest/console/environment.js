@@ -24,9 +24,12 @@ export function badge({ application, clusterId }) {
     </p>`;
 }
 
-/** @param {Environment} environment */
-export function tabTitle({ application }) {
-    return `${otherProfiles(application)} · ${application.name} – ${t('title')}`;
+/**
+ * @param {Environment} environment
+ * @param {string} [name] of the application in the frame
+ */
+export function tabTitle({ application }, name = application.name) {
+    return `${otherProfiles(application)} · ${name} – ${t('title')}`;
 }
 
 /**

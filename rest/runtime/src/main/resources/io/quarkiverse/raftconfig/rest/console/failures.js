@@ -24,7 +24,7 @@ export class Failures extends Part {
 
     /** @returns {Failed[]} */
     get all() {
-        return this.app.applications.builds.flatMap(({ application, build }) =>
+        return this.app.frame.builds.flatMap(({ application, build }) =>
             build.failed.map((failure) => ({ ...failure, application, build })),
         );
     }
@@ -75,21 +75,22 @@ export class Failures extends Part {
      * @param {string} plain one of its names
      */
     #cause({ application, build }, plain) {
-        const { api, applications, properties, rollbacks, session } = this.app;
+        const { api, applications, choice, frame, properties, rollbacks, session } = this.app;
         const names = deciding(build, plain, properties);
         const change = names.every((name) => session.may('read', name)) ? this.#newestChange(names) : undefined;
         // A very recent change may be the repair, which the instances have not reported yet.
         if (!change || !applications.isReported(change)) {
             return html`<p>${links([winner(build, plain, properties)], application)}</p>`;
         }
+        const query = { application: choice.ownPrefix ? choice.name : undefined };
         const undo = () =>
-            api.get(`revisions/${change.revision}`).then(
+            api.get(`revisions/${change.revision}`, { query }).then(
                 (made) => rollbacks.undo(made),
                 (failure) => this.app.failed(failure),
             );
         return html`<p class="cause">${t('lastChange')} <b>${author(change)}</b> ${time(change.at)}${reason(change.comment)}</p>
             ${changeList([change])}
-            ${session.may('write', change.name)
+            ${frame.mayWrite(change.name)
                 ? html`<button class="small" ?disabled=${!session.canWrite} @click=${undo}>${t('undoThis')}</button>`
                 : nothing}`;
     }

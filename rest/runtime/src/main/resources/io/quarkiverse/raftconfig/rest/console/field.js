@@ -43,7 +43,7 @@ export function valueField(app, name, edit, { id = 'value', placeholder = '', is
             )}
         </select>`;
     }
-    const secret = property.masked || draft?.masked || declarations.some((it) => it.secret);
+    const secret = property.masked || app.drafts.secrets.has(name) || draft?.masked || declarations.some((it) => it.secret);
     const saveByKey = (/** @type {KeyboardEvent} */ event) => {
         // As in a field of one line. Shift adds a line. Enter may also confirm a Japanese or Chinese word: then the code is 229, and
         // Safari says that the composition has ended already.

@@ -26,6 +26,7 @@ const forget = (/** @type {any} */ event) => (event.target.value = '');
  * @property {string} [format]
  * @property {string} [comment] why it is imported
  * @property {string} [prefix] of the names that it may change
+ * @property {string} [profile] whose values it takes, in the file of one application
  * @property {boolean} [replace]
  * @property {string} [maxRemovals] only counts with `replace`
  * @property {string} [source] as in the imports of a pipeline
@@ -65,6 +66,17 @@ export class Files extends Part {
     /** @type {Import | null} */
     #import = null;
 
+    /** A preview belongs to the frame in which it was made. */
+    forget() {
+        this.#import = null;
+    }
+
+    /** The application whose own properties the files have, without `%orders.` in their names. */
+    get #application() {
+        const { choice } = this.app;
+        return choice.ownPrefix ? choice.name : undefined;
+    }
+
     /**
      * Shows what an import would change.
      *
@@ -102,10 +114,12 @@ export class Files extends Part {
      * @param {Import} wanted
      * @param {boolean} dryRun
      */
-    async #send({ file, format = '', prefix, source, commit, comment, eTag = '', ...options }, dryRun) {
+    async #send({ file, format = '', prefix, profile, source, commit, comment, eTag = '', ...options }, dryRun) {
         const query = {
             format,
             dryRun,
+            application: this.#application,
+            profile,
             prefix,
             comment,
             mode: options.replace ? 'replace' : 'merge',
@@ -151,7 +165,12 @@ export class Files extends Part {
     /** @param {Import} wanted */
     async #apply(wanted) {
         try {
-            const done = await this.#send(wanted, false);
+            const eTag = await this.app.renewed(wanted.eTag ?? '');
+            if (this.#import !== wanted) {
+                // The user has chosen another frame or file in the meantime.
+                return;
+            }
+            const done = await this.#send({ ...wanted, eTag }, false);
             if (this.#import === wanted) {
                 this.#import = null;
             }
@@ -168,7 +187,7 @@ export class Files extends Part {
 
     /**
      * @param {string} path
-     * @param {Record<string, string>} query
+     * @param {Record<string, string | undefined>} query
      * @param {string} name
      */
     async #download(path, query, name) {
@@ -191,28 +210,33 @@ export class Files extends Part {
     #name(ending) {
         const { application, clusterId } = this.app.session.environment ?? {};
         const day = new Date(now()).toLocaleDateString('sv');
-        const parts = [application?.name, ...(application?.profiles ?? []), clusterId?.slice(0, 8), day];
+        const parts = [this.#application, application?.name, ...(application?.profiles ?? []), clusterId?.slice(0, 8), day];
         return `${[...new Set(parts)].filter(Boolean).join('-')}.${ending}`;
     }
 
     render() {
-        const { write, read, admin } = this.app.session.caller;
+        const { choice, frame, session } = this.app;
+        const application = this.#application;
+        const prefixes = application ? [''] : frame.prefixes;
+        const scope = application ? 'own' : prefixes.includes('') && frame.name ? 'all' : '';
         const choose = (/** @type {any} */ event) => event.target.files[0] && this.#restore(event.target.files[0]);
         return html`<section class="page">
-            ${write.length ? this.#importing() : nothing}
+            ${frame.isWritable ? this.#importing() : nothing}
             <h2>${t('export')}</h2>
-            <p class="muted">${t('exportHint')}</p>
+            <p class="muted">${t('exportHint')} ${scope ? visible(t(`export.${scope}`, { application: choice.name })) : ''}</p>
             <p class="actions">
-                ${read.flatMap((prefix) =>
+                ${prefixes.flatMap((prefix) =>
                     Object.keys(FORMATS).map(
                         (format) =>
-                            html`<button @click=${() => this.#download('export', { format, prefix }, this.#name(format))}>
+                            html`<button
+                                @click=${() => this.#download('export', { format, prefix, application }, this.#name(format))}
+                            >
                                 ${prefix} ${t('fileOf', { format })}
                             </button>`,
                     ),
                 )}
             </p>
-            ${admin
+            ${session.caller.admin && !frame.name
                 ? html`<h2>${t('backup')}</h2>
                       <p class="muted">${t('backupHint')}</p>
                       <p class="actions">
@@ -235,7 +259,14 @@ export class Files extends Part {
     #importing() {
         const wanted = this.#import;
         const choose = (/** @type {any} */ event) => this.read(event.target.files[0]);
+        const { choice, frame } = this.app;
+        const scope = this.#application ? 'own' : frame.name ? 'shared' : 'all';
         return html`<h2>${t('import')}</h2>
+            ${choice.isShared
+                ? html`<p class=${scope === 'own' ? 'note target' : 'conflict target'}>
+                      ${visible(t(`importInto.${scope}`, { application: choice.name }))}
+                  </p>`
+                : nothing}
             <label class="drop">
                 <span>${t('dropHint')}</span>
                 <input type="file" ?disabled=${!this.app.session.canWrite} @click=${forget} @change=${choose} />
@@ -248,8 +279,8 @@ export class Files extends Part {
     #options(wanted) {
         return html`<h3 translate="no">${wanted.file.name}</h3>
             <p class="origin">
-                ${this.#field(wanted, 'prefix')} ${this.#field(wanted, 'source')}
-                ${wanted.source ? this.#field(wanted, 'commit') : nothing}
+                ${this.#application ? this.#field(wanted, 'profile') : nothing} ${this.#field(wanted, 'prefix')}
+                ${this.#field(wanted, 'source')} ${wanted.source ? this.#field(wanted, 'commit') : nothing}
             </p>
             <p>${this.#checkbox(wanted, 'replace')}</p>
             ${wanted.replace ? html`<p class="limit">${this.#field(wanted, 'maxRemovals', 'numeric')}</p>` : nothing}
@@ -259,7 +290,7 @@ export class Files extends Part {
 
     /**
      * @param {Import} wanted
-     * @param {'prefix' | 'source' | 'commit' | 'maxRemovals'} name
+     * @param {'prefix' | 'profile' | 'source' | 'commit' | 'maxRemovals'} name
      * @param {string} keyboard An input of the type `number` would turn a typo into an empty value, which is no limit.
      */
     #field(wanted, name, keyboard = 'text') {
@@ -318,6 +349,7 @@ export class Files extends Part {
      * @param {Preview} preview
      */
     #difference(wanted, { changes, skipped = [], missingSecrets = [], drift = [] }) {
+        const objection = this.app.frame.objection(changes);
         return html`${drift.length
                 ? html`<h3>${t(wanted.overwrite ? 'driftOverwritten' : 'driftKept')}</h3>
                       <ul>
@@ -325,8 +357,9 @@ export class Files extends Part {
                       </ul>`
                 : nothing}
             <h3>${changes.length ? t('importPreview', { n: changes.length }) : t('nothingDiffers')}</h3>
-            ${this.#byHand(changes, drift, wanted.source ?? '')} ${changeList(changes)} ${effects(this.app, changes)}
-            ${sideEffects(changes).map((text) => html`<p class="note">${visible(text)}</p>`)} ${approvalNote(changes)}
+            ${problem(objection && `${objection} ${t('narrowImport')}`)} ${this.#byHand(changes, drift, wanted.source ?? '')}
+            ${changeList(changes)} ${effects(this.app, changes)}
+            ${sideEffects(changes).map((text) => html`<p class="note">${visible(text)}</p>`)} ${approvalNote(this.app, changes)}
             ${skipped.length
                 ? html`<h3>${t('skipped')}</h3>
                       <ul>
@@ -345,7 +378,7 @@ export class Files extends Part {
             <footer>
                 <button
                     class="primary"
-                    ?disabled=${changes.length === 0 || !this.app.session.canWrite}
+                    ?disabled=${changes.length === 0 || objection !== '' || !this.app.session.canWrite}
                     @click=${() => this.#apply(wanted)}
                 >
                     ${t('importNow', { n: changes.length })}

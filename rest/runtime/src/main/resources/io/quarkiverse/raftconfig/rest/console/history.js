@@ -1,9 +1,11 @@
 import { html, nothing } from './lit/lit-html.js';
 import { repeat } from './lit/directives/repeat.js';
+import { address, addressOf } from './address.js';
 import { sides } from './difference.js';
 import { coversAll, isOpen } from './names.js';
 import { Part } from './part.js';
 import { afterPause, author, changeList, day, links, person, planList, time, triedMark, value } from './parts.js';
+import { rollbackOf } from './rollbacks.js';
 import { t } from './texts.js';
 import { visible } from './visible.js';
 
@@ -21,10 +23,12 @@ import { visible } from './visible.js';
  */
 
 const PAGE = 50;
+/** So many pages are searched at once for changes within the frame. */
+const PAGES_MAX = 10;
 const CHANGES_MAX = 10;
 const SEARCH_MILLIS = 250;
 
-/** All changes, the newest first; and any two revisions side by side. The address is `#/history/{prefix}/{from}..{to}`. */
+/** All changes, the newest first; and any two revisions side by side. The route is `history/{prefix}/{from}..{to}`. */
 export class History extends Part {
     /** @type {Revision[]} */
     #revisions = [];
@@ -37,28 +41,60 @@ export class History extends Part {
     #isIncomplete = false;
     /** The query of the last request. Responses to earlier ones are ignored. */
     #asked = {};
+    /** Of the stored names. In the frame of an application, the user sees and types only the part after `%orders.`. */
     #prefix = '';
+    #frame = '';
     /** Whose changes are shown, and from which days. */
     #filter = { by: '', since: '', until: '' };
     /** @type {{ from: number, to: number, changes: Change[] | null } | null} */
     #difference = null;
     #search = afterPause((prefix) => {
         if (this.app.route[0] === 'history') {
-            location.hash = `#/history/${encodeURIComponent(prefix)}`;
+            location.hash = address(['history', prefix]);
         }
     }, SEARCH_MILLIS);
     #filtered = afterPause(() => this.#load(undefined), SEARCH_MILLIS);
 
+    /** The prefix that the address asks for. */
+    get #wanted() {
+        const { choice, frame, route } = this.app;
+        const [, typed = ''] = route;
+        // Users without the right to read all properties can only list those below a prefix.
+        return typed ? choice.ownPrefix + typed : (frame.prefixes[0] ?? '');
+    }
+
+    get #typed() {
+        return this.#prefix.slice(this.app.choice.ownPrefix.length);
+    }
+
+    /**
+     * The server has no prefix for the shared names, so its lists also have those of applications.
+     *
+     * @param {Revision[]} revisions
+     * @returns {Revision[]} with only what belongs to the frame
+     */
+    #framed(revisions) {
+        const { frame } = this.app;
+        const isInFrame = (/** @type {{ name: string }} */ { name }) => frame.covers(name);
+        return revisions.flatMap((made) => {
+            const changes = made.changes.filter(isInFrame);
+            const plans = made.plans?.filter(isInFrame);
+            const isProposal = made.proposal?.names.some((name) => frame.covers(name));
+            const isShown = !frame.name || changes.length || plans?.length || isProposal;
+            return isShown ? { ...made, changes, plans: plans?.length ? plans : undefined } : [];
+        });
+    }
+
     enter() {
-        const { route, session, properties } = this.app;
-        const [page, wanted, range = ''] = route;
-        if (page !== 'history' || !properties.loaded) {
+        const { route, frame, properties } = this.app;
+        const [page, , range = ''] = route;
+        if (page !== 'history' || !properties.loaded || !frame.isReadable) {
             return;
         }
-        // Users without the right to read all properties can only list those below a prefix.
-        const prefix = wanted || session.caller.read[0];
-        if (prefix !== this.#prefix) {
-            this.#prefix = prefix;
+        if (this.#wanted !== this.#prefix || frame.name !== this.#frame) {
+            this.#revisions = frame.name === this.#frame ? this.#revisions : [];
+            this.#prefix = this.#wanted;
+            this.#frame = frame.name;
             this.#loaded = false;
         }
         const compared = /^(\d+)\.\.(\d+)$/.exec(range);
@@ -84,9 +120,11 @@ export class History extends Part {
             this.reload();
             return;
         }
-        const changes = made.changes.filter((change) => change.name.startsWith(this.#prefix));
+        const changes = made.changes.filter(({ name }) => name.startsWith(this.#prefix) && this.app.frame.covers(name));
         const { by, until } = this.#filter;
         const isShown = made.by.toLowerCase().includes(by.toLowerCase()) && !until;
+        // The list of another frame is read again when it is next shown.
+        this.#loaded &&= this.#frame === this.app.frame.name;
         if (this.#loaded && isShown && changes.length && made.revision > (this.#revisions[0]?.revision ?? 0)) {
             this.#revisions.unshift({ ...made, changes });
             this.#isIncomplete = true;
@@ -95,12 +133,14 @@ export class History extends Part {
 
     /** Completes the revisions that a watch has added. */
     async refresh() {
-        if (this.#isIncomplete) {
+        if (this.#wanted !== this.#prefix) {
+            this.enter();
+        } else if (this.#isIncomplete) {
             this.#isIncomplete = false;
             const asked = this.#asked;
             const page = await this.app.api.get('revisions', { query: { ...asked, after: undefined } });
             if (asked === this.#asked) {
-                const whole = new Map(page.revisions.map((/** @type {Revision} */ made) => [made.revision, made]));
+                const whole = new Map(this.#framed(page.revisions).map((made) => [made.revision, made]));
                 this.#revisions = this.#revisions.map((made) => whole.get(made.revision) ?? made);
                 this.#tried = new Set([...this.#tried, ...(page.tried ?? [])]);
             }
@@ -120,8 +160,11 @@ export class History extends Part {
         return changes.length === 0 || changes.some(({ name }) => isPlanned(name));
     }
 
-    /** @param {string | undefined} after */
-    async #load(after) {
+    /**
+     * @param {string | undefined} after
+     * @param {number} [pages] how many have been read without a revision to show
+     */
+    async #load(after, pages = 0) {
         const query = {
             prefix: this.#prefix,
             by: this.#filter.by,
@@ -138,13 +181,16 @@ export class History extends Part {
             if (this.#asked !== query) {
                 return;
             }
-            this.#revisions = after ? [...this.#revisions, ...page.revisions] : page.revisions;
+            const found = this.#framed(page.revisions);
+            this.#revisions = after ? [...this.#revisions, ...found] : found;
             this.#next = page.next;
             this.#tried = new Set([...(after ? this.#tried : []), ...(page.tried ?? [])]);
             this.#loaded = true;
             if (page.revision < this.app.properties.revision && !after) {
                 // There was a change in the meantime.
                 await this.#load(undefined);
+            } else if (found.length === 0 && page.next && pages < PAGES_MAX) {
+                await this.#load(page.next, pages + 1);
             }
         } catch (failure) {
             this.app.failed(failure);
@@ -157,7 +203,8 @@ export class History extends Part {
         try {
             const { consistency } = this.app.session;
             const query = { from: difference.from, to: difference.to, prefix: this.#prefix, consistency };
-            difference.changes = (await this.app.api.get('diff', { query })).changes;
+            const { changes } = await this.app.api.get('diff', { query });
+            difference.changes = changes.filter((/** @type {Change} */ { name }) => this.app.frame.covers(name));
         } catch (failure) {
             difference.changes = [];
             this.app.failed(failure);
@@ -174,14 +221,16 @@ export class History extends Part {
                     type="search"
                     aria-label=${t('prefix')}
                     placeholder=${t('prefixHint')}
-                    .value=${this.#prefix}
+                    .value=${this.#typed}
                     @input=${(/** @type {any} */ event) => this.#search(event.target.value)}
                 />
                 ${this.#prefixes()} ${this.#filters()}
             </div>
             <div class="tools">${this.#range()}</div>
             ${this.#difference ? this.#sideBySide(this.#difference) : nothing}
-            ${this.#loaded && this.#revisions.length === 0 ? html`<p class="notice">${t('noChanges')}</p>` : nothing}
+            ${this.#loaded && this.#revisions.length === 0 && !this.#next
+                ? html`<p class="notice">${t('noChanges')}</p>`
+                : nothing}
             ${this.#difference
                 ? nothing
                 : [...byDay].map(
@@ -213,15 +262,13 @@ export class History extends Part {
 
     /** Where a user can look whose rights no single list covers. One for `fees` is for `fees`, `fees[` and `fees.`. */
     #prefixes() {
-        const { read, readable } = this.app.session.caller;
-        const names = readable.filter(isOpen);
-        const prefixes = [...names.map((name) => `${name}[`), ...read];
-        return prefixes.length < 2
+        const { choice, frame, session } = this.app;
+        const names = session.caller.readable.filter((name) => isOpen(name) && frame.covers(name));
+        const prefixes = [...names.map((name) => `${name}[`), ...frame.prefixes];
+        return prefixes.length < 2 || choice.ownPrefix
             ? nothing
-            : html`${names.map(
-                  (name) => html`<a translate="no" href=${`#/properties/${encodeURIComponent(name)}`}>${name}</a>`,
-              )}
-              ${prefixes.map((prefix) => html`<a href=${`#/history/${encodeURIComponent(prefix)}`}>${prefix}</a>`)}`;
+            : html`${names.map((name) => html`<a translate="no" href=${addressOf(name)}>${name}</a>`)}
+              ${prefixes.map((prefix) => html`<a href=${address(['history', prefix])}>${prefix}</a>`)}`;
     }
 
     #range() {
@@ -230,7 +277,7 @@ export class History extends Part {
         const submit = (/** @type {SubmitEvent} */ event) => {
             event.preventDefault();
             const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
-            location.hash = `#/history/${encodeURIComponent(this.#prefix)}/${form.get('from')}..${form.get('to')}`;
+            location.hash = address(['history', this.#typed, `${form.get('from')}..${form.get('to')}`]);
         };
         return html`<form class="range" @submit=${submit}>
             <label
@@ -247,7 +294,7 @@ export class History extends Part {
     /** @param {{ from: number, to: number, changes: Change[] | null }} difference */
     #sideBySide({ from, to, changes }) {
         return html`<h2>${t('differences', { from, to })}</h2>
-            <a href=${`#/history/${encodeURIComponent(this.#prefix)}`}>← ${t('allChanges')}</a>
+            <a href=${address(['history', this.#typed])}>← ${t('allChanges')}</a>
             ${changes === null
                 ? html`<p class="muted">${t('loading')}</p>`
                 : changes.length === 0
@@ -286,11 +333,13 @@ export class History extends Part {
             ? made.changes.map((it) => ({ ...it, ends: properties.endOf(it.name, revision) }))
             : made.changes;
         const newest = this.app.properties.revision;
+        const rollback = rollbackOf(made.comment);
         // The comment of a revision that drops plans only repeats their reason.
-        const comment = plans?.some((it) => it.reason) ? null : made.comment;
-        return html`<li>
+        const comment = plans?.some((it) => it.reason) ? null : (rollback ?? made).comment;
+        return html`<li class=${rollback ? 'rollback' : ''}>
             <p class="head">
                 <b>${author(made)}</b> ${time(made.at)} ${triedMark(this.#tried.has(revision))}
+                ${rollback ? html`<span class="changed">${t('rolledBack', { revision: rollback.toRevision })}</span>` : nothing}
                 <span class="muted">${t('revision', { revision })}</span>
             </p>
             ${comment ? html`<p><q>${visible(comment)}</q></p>` : nothing}
@@ -315,9 +364,7 @@ export class History extends Part {
                             </button>`
                           : nothing}
                       ${revision < newest
-                          ? html`<a href=${`#/history/${encodeURIComponent(this.#prefix)}/${revision}..${newest}`}
-                                >${t('compareNow')}</a
-                            >`
+                          ? html`<a href=${address(['history', this.#typed, `${revision}..${newest}`])}>${t('compareNow')}</a>`
                           : nothing}
                   </p>`
                 : nothing}
@@ -336,11 +383,11 @@ function midnight(day, daysLater) {
     return day ? date.toISOString() : undefined;
 }
 
-/** @param {Revision['proposal']} proposal missing if the node has an earlier version */
+/** @param {Revision['proposal']} proposal missing for a token, and if the node has an earlier version */
 function proposalLine(proposal) {
     return proposal
         ? html`<p>${t(`proposal.${proposal.event}`, { by: person(proposal.by) })} ${links(proposal.names)}</p>`
-        : html`<p class="muted">${t('aboutProposal')}</p>`;
+        : html`<p class="muted">${t('noPropertyChanged')}</p>`;
 }
 
 /** @param {Change} change */
@@ -350,7 +397,7 @@ function side({ name, type, value: now, old, masked }) {
     const [before, after] = old && now && !masked ? sides(old, now) : [value(old, masked), value(now, masked)];
     return html`<tr>
         <th scope="row">
-            <a translate="no" href=${`#/properties/${encodeURIComponent(name)}`}>${name}</a>
+            <a translate="no" href=${addressOf(name)}>${name}</a>
         </th>
         ${cell(before, type !== 'NEW')} ${cell(after, type !== 'REMOVE')}
     </tr>`;

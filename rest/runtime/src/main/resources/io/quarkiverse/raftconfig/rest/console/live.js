@@ -34,7 +34,9 @@ export class Live extends Part {
      * @param {AbortSignal} signal
      * @returns {Promise<void>} fails if the caller has to log in, or has no right
      */
-    async follow({ name: user, readable: prefixes }, signal) {
+    async follow({ name: user, readable, sharedProfiles }, signal) {
+        // For a team, the server leaves out the other applications.
+        const prefixes = sharedProfiles ? [''] : readable;
         this.connected = false;
         this.#polled = navigator.locks && prefixes.length === 1 && !isOpen(prefixes[0]) ? [] : prefixes;
         if (this.#polled.length) {

@@ -39,13 +39,11 @@ export function profiled(name) {
 }
 
 /**
- * The address of the page of a property.
- *
- * @param {string} name empty for the list
- * @param {string} [application] from whose view it is shown
+ * @param {string} name or a prefix, such as `%orders.`
+ * @returns {string} such as `orders`; empty for none
  */
-export function addressOf(name, application) {
-    return `#/properties/${encodeURIComponent(name)}${application ? `/${encodeURIComponent(application)}` : ''}`;
+export function profileOf(name) {
+    return /^%([^.]+)\./.exec(name)?.[1] ?? '';
 }
 
 /**

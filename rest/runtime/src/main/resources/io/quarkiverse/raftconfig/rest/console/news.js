@@ -1,4 +1,5 @@
 import { html, nothing } from './lit/lit-html.js';
+import { addressOf } from './address.js';
 import { now } from './clock.js';
 import { Part } from './part.js';
 import { person, time } from './parts.js';
@@ -70,12 +71,7 @@ export class News extends Part {
                           ({ outcome, names, end, reason }) =>
                               html`<li>
                                   ${t(names.length ? `news.${outcome}` : 'news.void', { by: person(end?.by ?? '') })}
-                                  ${names.map(
-                                      (name) =>
-                                          html`<a translate="no" href=${`#/properties/${encodeURIComponent(name)}`}
-                                              >${name}</a
-                                          > `,
-                                  )}
+                                  ${names.map((name) => html`<a translate="no" href=${addressOf(name)}>${name}</a> `)}
                                   ${end ? html`<span class="muted">${time(end.at)}</span>` : nothing}
                                   ${reason ? html`<q>${visible(reason)}</q>` : nothing}
                               </li>`,

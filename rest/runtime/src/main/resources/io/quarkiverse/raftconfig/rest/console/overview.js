@@ -1,8 +1,9 @@
 import { html, nothing } from './lit/lit-html.js';
+import { address, addressOf } from './address.js';
 import { winner } from './applications.js';
-import { addressOf } from './names.js';
 import { Part } from './part.js';
 import { links, planList, some } from './parts.js';
+import { newApplication } from './setup.js';
 import { t } from './texts.js';
 import { visible } from './visible.js';
 
@@ -22,12 +23,12 @@ export class Overview extends Part {
 
     /** What all pages must say, because the values on them are not those in use. */
     banners() {
-        const { applications, choice, failures, route, session } = this.app;
+        const { applications, choice, failures, frame, route, session } = this.app;
         // A follower has no list of applications.
         const stale = applications.isCurrent === false ? (session.status?.stale ?? []) : [];
         const nodes = Map.groupBy(applications.startupValues, ([, values]) => values);
-        // A store with one application has no other link to this page.
-        const hasFailures = failures.all.length > 0 && !choice.isShared && route[0] !== 'overview';
+        // The users of one application don't begin on this page.
+        const hasFailures = failures.all.length > 0 && (!choice.isShared || frame.application) && route[0] !== 'overview';
         return html`${[...nodes].map(
             ([values, entries]) =>
                 html`<p class="banner" role="alert">
@@ -35,17 +36,22 @@ export class Overview extends Part {
                 </p>`,
         )}
         ${stale.length ? html`<p class="banner" role="alert">${t('someFailed')} ${visible(some(stale))}</p>` : nothing}
-        ${hasFailures ? html`<p class="banner" role="alert"><a href="#/overview">${t('someFailed')}</a></p>` : nothing}`;
+        ${hasFailures
+            ? html`<p class="banner" role="alert"><a href=${address(['overview'])}>${t('someFailed')}</a></p>`
+            : nothing}`;
     }
 
     /** @returns {string[]} what this page can't vouch for */
     #gaps() {
-        const { isCurrent, missingMembers, unknown, absent, gone } = this.app.applications;
+        const { applications, choice, frame } = this.app;
+        const { isCurrent, missingMembers, unknown } = applications;
+        const [absent, gone] = frame.application ? [[], []] : [applications.absent, applications.gone];
         if (!isCurrent) {
             return [t('noApplications')];
         }
         return [
             missingMembers.length ? t('missingMembers', { nodes: some(missingMembers) }) : '',
+            choice.isStopped ? t('noInstance', { application: choice.name }) : '',
             gone.length ? t('goneApplications', { names: some(gone) }) : '',
             unknown ? t('unknownInstances', { n: unknown }) : '',
             absent.length ? t('absentProfiles', { profiles: some(absent.map((profile) => `%${profile}`)) }) : '',
@@ -67,42 +73,47 @@ export class Overview extends Part {
     }
 
     render() {
-        const { applications, failures, properties, proposals, session } = this.app;
+        const { applications, failures, frame, properties, proposals, session } = this.app;
         if (applications.isCurrent === undefined || !properties.loaded) {
             return html`<p class="notice muted">${t('loading')}</p>`;
         }
+        const isShown = (/** @type {string} */ name) => name === (frame.application ?? name);
+        const stopped = applications.names.filter((name) => isShown(name) && !applications.find(name));
         const rows = applications.all
+            .filter(({ name }) => isShown(name))
             .map((application) => ({ ...application, troubles: this.#troubles(application) }))
             .sort((a, b) => b.troubles.length - a.troubles.length);
         const troubled = rows.filter(({ troubles }) => troubles.length).length;
         const gaps = this.#gaps();
         const isFine = !troubled && !gaps.length && session.canWrite && rows.length > 0;
-        const fine = session.may('read', '') ? 'allInOrder' : 'yoursInOrder';
-        const restarts = applications.builds.filter(({ build }) => build.restartPending.instances);
+        const fine = frame.application ? 'oneInOrder' : session.may('read', '') ? 'allInOrder' : 'yoursInOrder';
+        const restarts = frame.builds.filter(({ build }) => build.restartPending.instances);
         /** @type {import('./parts.js').PlanEvent[]} */
-        const plans = [];
-        properties.dropped.forEach((plan) => plans.push({ ...plan, event: 'DROPPED' }));
-        properties.planned.forEach((plan) => plans.push({ ...plan, event: 'PLANNED' }));
+        const all = [];
+        properties.dropped.forEach((plan) => all.push({ ...plan, event: 'DROPPED' }));
+        properties.planned.forEach((plan) => all.push({ ...plan, event: 'PLANNED' }));
+        const plans = all.filter(({ name }) => !properties.isHidden(name));
         return html`<section class="page overview">
             <h2 class=${isFine ? 'good' : ''}>
-                ${t(troubled ? 'needAttention' : isFine ? fine : 'notAllKnown', { n: troubled })}
+                ${t(troubled ? 'needAttention' : isFine ? fine : 'notAllKnown', { n: troubled, application: frame.name })}
             </h2>
             ${gaps.map((text) => html`<p class="conflict">${text}</p>`)} ${failures.render(failures.all)}
-            ${applications.builds.flatMap(({ application, build }) =>
+            ${frame.builds.flatMap(({ application, build }) =>
                 (build.warnings ?? []).map(
                     (text) => html`<p class="conflict"><b translate="no">${visible(application)}</b>: ${visible(text)}</p>`,
                 ),
             )}
             ${restarts.map(({ application, build }) => restart(application, build, properties))}
-            ${proposals.section(proposals.all)}
+            ${proposals.section(proposals.shown)}
             ${plans.length
                 ? html`<h3>${t('planned')}</h3>
                       ${planList(plans, PLANS_MAX)}`
                 : nothing}
             <h3>${t('applications')}</h3>
             <ul class="applications">
-                ${rows.map((application) => row(application, applications.isCurrent))}
+                ${rows.map((application) => row(application, applications.isCurrent))} ${stopped.map(stoppedRow)}
             </ul>
+            ${session.caller.admin && !frame.application && !session.isFollower ? newApplication() : nothing}
         </section>`;
     }
 }
@@ -137,5 +148,13 @@ function row({ name, instances, builds, troubles }, isCurrent) {
         <span class=${troubles.length ? 'bad' : 'good'}>${troubles.join(', ') || (isCurrent ? t('state.fine') : '')}</span>
         <span class="muted">${t('instances', { n: instances })}</span>
         <code class="muted" translate="no" title=${t('build')}>${visible(ids.join(', '))}</code>
+    </li>`;
+}
+
+/** @param {string} name of an application without instances */
+function stoppedRow(name) {
+    return html`<li>
+        <a translate="no" href=${address([], name)}>${visible(name)}</a>
+        <span class="muted">${t('state.stopped')}</span>
     </li>`;
 }

@@ -1,8 +1,9 @@
 import { html, nothing, render } from './lit/lit-html.js';
 import { live } from './lit/directives/live.js';
+import { addressOf } from './address.js';
 import { now } from './clock.js';
 import { compared } from './difference.js';
-import { addressOf, byName } from './names.js';
+import { byName } from './names.js';
 import { language, t } from './texts.js';
 import { visible } from './visible.js';
 
@@ -200,7 +201,7 @@ function sorted(changes) {
 function line(change) {
     return html`<li class=${change.type.toLowerCase()}>
         <span class="sign" role="img" aria-label=${t(`change.${change.type}`)}>${SIGNS[change.type]}</span>
-        <a translate="no" href=${`#/properties/${encodeURIComponent(change.name)}`}>${change.name}</a>
+        <a translate="no" href=${addressOf(change.name)}>${change.name}</a>
         <span class="difference">${change.planned ? proposedPlan(change.type, change.planned) : difference(change)}</span>
         ${change.ends ? html`<span class="muted">${t('planUntil', { until: dateTime(change.ends) })}</span>` : nothing}
     </li>`;
@@ -232,7 +233,7 @@ function planLine(item) {
         event === 'MADE' ? nothing : event === 'PLANNED' || event === 'RESUMED' ? plan(item) : html`<del>${plan(item)}</del>`;
     return html`<li>
         <span class="sign" aria-hidden="true">◷</span>
-        <a translate="no" href=${`#/properties/${encodeURIComponent(name)}`}>${name}</a>
+        <a translate="no" href=${addressOf(name)}>${name}</a>
         <span>${t(`event.${event}`)} ${text}</span>
         ${why ? html`<p class="note dropped">${visible(why)}</p>` : nothing}
     </li>`;
@@ -276,6 +277,20 @@ export function whyField(user, text, typed, isRequired = false) {
             @input=${(/** @type {any} */ event) => typed?.(event.target.value)}
         />
     </label>`;
+}
+
+/**
+ * @param {string} id also the name of its text
+ * @param {string[]} values
+ * @param {string | undefined} chosen
+ * @param {(value: string) => void} choose
+ * @param {(value: string) => string} [label]
+ */
+export function select(id, values, chosen, choose, label = String) {
+    return html`<label for=${id}>${t(id)}</label>
+        <select id=${id} translate="no" @change=${(/** @type {any} */ event) => choose(event.target.value)}>
+            ${values.map((value) => html`<option value=${value} .selected=${live(value === chosen)}>${label(value)}</option>`)}
+        </select>`;
 }
 
 /** @param {string | undefined | null} text */

@@ -23,7 +23,9 @@ export class Plans extends Part {
         const { api, session, properties } = this.app;
         const { caller, consistency } = session;
         // During an update, a node with an earlier version does not know them.
-        const lists = await Promise.all(caller.read.map((prefix) => api.find('plans', { query: { prefix, consistency } })));
+        const lists = await Promise.all(
+            session.prefixes.map((prefix) => api.find('plans', { query: { prefix, consistency } })),
+        );
         if (caller === session.caller) {
             properties.plan(
                 lists.flatMap((list) => list?.plans ?? []),
@@ -67,7 +69,7 @@ export class Plans extends Part {
             ? html`<section class="note" aria-label=${t('planned')}>
                   <p>${plan(planned, this.app.properties.without(name))}</p>
                   <p class="muted">${t('plannedBy', { by: person(planned.by) })}${reason(planned.comment)}</p>
-                  ${this.app.session.may('write', name)
+                  ${this.app.frame.mayWrite(name)
                       ? html`<button
                             type="button"
                             class="small"

@@ -41,6 +41,15 @@ export function isUnapproved({ violations }) {
 }
 
 /**
+ * Whether the application declares a secret that the store would show in clear text.
+ *
+ * @param {import('./api.js').Problem} problem
+ */
+export function mustBeSecret({ violations }) {
+    return violations.some(({ message }) => /names\.secret|secret=true/.test(message));
+}
+
+/**
  * The message without what only concerns users of the API. The page shows the class that declares a property elsewhere.
  *
  * @param {string} message

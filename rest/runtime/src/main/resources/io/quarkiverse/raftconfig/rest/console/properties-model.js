@@ -1,6 +1,6 @@
 import { collectionsOf, elementsAround, groupOf, matches } from './elements.js';
 import { declaredLevel, levelNames, ROOT_LEVEL } from './loglevels.js';
-import { byName, indexed, MP_REST, profiled } from './names.js';
+import { byName, indexed, MP_REST, profiled, profileOf } from './names.js';
 
 /**
  * @typedef {object} Property
@@ -61,6 +61,8 @@ export const STORE = 'raft-config';
 
 /** What this page knows of the properties: the stored ones, and what the application declares. */
 export class Properties {
+    /** @type {(plain: string) => boolean} */
+    #seesAll;
     /** @type {Map<string, Property>} */
     #stored = new Map();
     /** @type {Map<string, Planned>} by the name of the property that will change */
@@ -73,8 +75,12 @@ export class Properties {
     deployed = new Map();
     /** @type {string[]} the profiles of the application; the first one wins */
     #profiles = [];
-    /** Whether the list leaves out what is stored for other profiles. */
-    #hidesOthers = false;
+    /** @type {string[] | undefined} the list leaves out what is stored for other profiles; undefined if it has all */
+    #listed;
+    /** Whether the list also has the deployed entries of maps. */
+    #listsDeployed = false;
+    /** @type {Map<string, { didYouMean?: string }>} the stored properties that the application does not read */
+    unused = new Map();
     /** @type {Declaration[]} */
     #declarations = [];
     /** @type {Map<string, Declaration[]>} by name, without patterns */
@@ -86,6 +92,11 @@ export class Properties {
     #clusterId;
     #isStoredKnown = false;
     #isDeclaredKnown = false;
+
+    /** @param {(plain: string) => boolean} seesAll whether the user may see all stored values that could apply to a name */
+    constructor(seesAll) {
+        this.#seesAll = seesAll;
+    }
 
     /**
      * @param {Snapshot} snapshot
@@ -106,6 +117,7 @@ export class Properties {
         this.planned.clear();
         this.dropped.clear();
         this.deployed.clear();
+        this.unused.clear();
         this.#isStoredKnown = false;
         this.#all = null;
     }
@@ -154,18 +166,25 @@ export class Properties {
 
     /**
      * @param {string[]} profiles of the application; the first one wins
-     * @param {boolean} hidesOthers
+     * @param {string[] | undefined} listed the profiles whose properties the list has; undefined for all
+     * @param {boolean} listsDeployed
      */
-    activate(profiles, hidesOthers) {
-        if (profiles.join() !== this.#profiles.join() || hidesOthers !== this.#hidesOthers) {
+    activate(profiles, listed, listsDeployed) {
+        const before = JSON.stringify([this.#profiles, this.#listed, this.#listsDeployed]);
+        if (JSON.stringify([profiles, listed, listsDeployed]) !== before) {
             this.#profiles = profiles;
-            this.#hidesOthers = hidesOthers;
+            this.#listed = listed;
+            this.#listsDeployed = listsDeployed;
             this.#all = null;
         }
     }
 
-    /** @param {import('./uses.js').Other[]} values that the application uses if nothing is stored. Lists may be in parts */
-    deploy(values) {
+    /**
+     * @param {import('./uses.js').Other[]} values that the application uses if nothing is stored. Lists may be in parts
+     * @param {{ name: string, didYouMean?: string }[]} [unused] the stored properties that it does not read
+     */
+    deploy(values, unused = []) {
+        this.unused = new Map(unused.map((it) => [it.name, it]));
         this.deployed = new Map();
         // A name can be there twice, if it is stored for several profiles.
         const unique = [...new Map(values.map((it) => [it.name, it])).values()];
@@ -220,6 +239,21 @@ export class Properties {
     }
 
     /**
+     * The entries of a map, stored or deployed. Each has a name of its own.
+     *
+     * @param {string} name without a profile
+     * @returns {Shown[]} empty if the name is not that of a map
+     */
+    entries(name) {
+        if (!this.declared.get(name)?.some(({ type }) => type.startsWith('java.util.Map'))) {
+            return [];
+        }
+        const names = [...this.deployed.keys(), ...this.#combined().byName.keys()].filter((it) => it.startsWith(`${name}.`));
+        const entries = [...new Set(names)].filter((it) => !this.declared.has(it)).map((it) => this.shown(it));
+        return byName(entries.filter(({ stored, other }) => other || stored.revision > 0));
+    }
+
+    /**
      * A REST client has each setting under its class, and under its key if it has one. One of them is enough.
      *
      * @param {Declaration} declaration
@@ -236,17 +270,16 @@ export class Properties {
     }
 
     /** @param {string} name */
-    #isHidden(name) {
-        // The profiles of an earlier version are unknown.
-        const profile = this.#hidesOthers && this.#profiles.length ? profiled(name)[0].slice(1, -1) : '';
-        return profile !== '' && !this.#profiles.includes(profile);
+    isHidden(name) {
+        return this.#listed !== undefined && name.startsWith('%') && !this.#listed.includes(profileOf(name));
     }
 
     #combined() {
         if (!this.#all) {
             const listed = new Map([...this.declared].filter(([, places]) => places.some((it) => this.#isListed(it))));
-            const known = [this.#stored, listed, this.planned, this.dropped, this.proposed];
-            const names = new Set(known.flatMap((it) => [...it.keys()]).filter((name) => !this.#isHidden(name)));
+            const entries = [...this.deployed].filter(([name]) => this.#listsDeployed && !this.declared.has(name));
+            const known = [this.#stored, listed, new Map(entries), this.planned, this.dropped, this.proposed];
+            const names = new Set(known.flatMap((it) => [...it.keys()]).filter((name) => !this.isHidden(name)));
             const plain = Map.groupBy(names, (name) => profiled(name)[1]);
             const list = byName([...plain].map(([name, variants]) => this.#shown(name, variants)));
             this.#all = { list, byName: new Map(list.map((it) => [it.name, it])) };
@@ -328,7 +361,7 @@ export class Properties {
         const index = candidates.findIndex((it) => it.name === name);
         // Another profile is that of another application.
         const next = candidates.slice(index + 1).find((it) => it.revision > 0);
-        return index < 0 ? undefined : next ? { ...next, source: STORE } : this.deployed.get(plain);
+        return index < 0 || !this.#seesAll(plain) ? undefined : next ? { ...next, source: STORE } : this.deployed.get(plain);
     }
 
     /**

@@ -1,6 +1,7 @@
 import { html, nothing } from './lit/lit-html.js';
 import { ref } from './lit/directives/ref.js';
 import { repeat } from './lit/directives/repeat.js';
+import { addressOf } from './address.js';
 import { unit } from './constraints.js';
 import { ElementView, NewElements } from './element.js';
 import { byName, profiled } from './names.js';
@@ -14,8 +15,10 @@ import { visible, withSigns } from './visible.js';
 
 /** Up to so many properties are shown with all groups open. */
 const OPEN_MAX = 200;
+/** On a phone, a value is below its name. */
+const PHONE = matchMedia('(max-width: 34rem)');
 /** The height of a line, as in console.css. */
-const ROW_PX = 36;
+const rowPx = () => (PHONE.matches ? 48 : 36);
 const ROWS_AROUND = 10;
 const TEXT_MAX = 300;
 /** So many characters are never cut off in a line. */
@@ -88,6 +91,12 @@ export class PropertiesPage extends Part {
         return this.#lines;
     }
 
+    /** The log levels that the user may change. */
+    get #levels() {
+        const { choice, properties, session } = this.app;
+        return session.caller.admin || session.hasLevelsOf(choice.ownPrefix) ? properties.levelNames : [];
+    }
+
     /**
      * Also those that the user has begun, and for a search the log levels of the application.
      *
@@ -95,9 +104,9 @@ export class PropertiesPage extends Part {
      * @param {boolean} isSearch
      */
     #withNew(all, isSearch) {
-        const { properties, drafts, session } = this.app;
-        const levels = isSearch && session.caller.admin ? properties.levelNames : [];
-        const added = [...drafts.all.keys(), ...levels]
+        const { properties, drafts } = this.app;
+        const added = [...drafts.all.keys(), ...(isSearch ? this.#levels : [])]
+            .filter((name) => !properties.isHidden(name))
             .map((name) => properties.shown(name))
             .filter((it) => !properties.has(it.name));
         return added.length ? byName([...new Map([...all, ...added].map((it) => [it.name, it])).values()]) : all;
@@ -126,13 +135,14 @@ export class PropertiesPage extends Part {
     /** The filters that would find something. */
     get #useful() {
         const { properties, drafts } = this.app;
-        const sizes = {
-            stored: properties.stored.length,
-            planned: properties.planned.size,
-            dropped: properties.dropped.size,
-            notSaved: drafts.all.size,
+        const found = {
+            stored: properties.stored,
+            planned: [...properties.planned.values()],
+            dropped: [...properties.dropped.values()],
+            notSaved: [...drafts.all.values()],
         };
-        return /** @type {Filter[]} */ (Object.keys(sizes)).filter((it) => sizes[it]);
+        const isListed = (/** @type {{ name: string }} */ { name }) => !properties.isHidden(name);
+        return /** @type {Filter[]} */ (Object.keys(found)).filter((it) => found[it].some(isListed));
     }
 
     #filters() {
@@ -174,7 +184,7 @@ export class PropertiesPage extends Part {
     #select(name) {
         // The address may be this one already.
         this.#create(false);
-        location.hash = this.app.choice.address(name);
+        location.hash = addressOf(name);
     }
 
     /** @param {KeyboardEvent} event */
@@ -202,9 +212,9 @@ export class PropertiesPage extends Part {
     #activate(index) {
         this.#active = Math.max(0, Math.min(this.#visible().rows.length - 1, index));
         if (this.#tree) {
-            const top = this.#active * ROW_PX;
+            const top = this.#active * rowPx();
             const { scrollTop, clientHeight } = this.#tree;
-            this.#tree.scrollTop = Math.min(top, Math.max(scrollTop, top + ROW_PX - clientHeight));
+            this.#tree.scrollTop = Math.min(top, Math.max(scrollTop, top + rowPx() - clientHeight));
         }
         this.app.update();
     }
@@ -232,7 +242,6 @@ export class PropertiesPage extends Part {
         const { rows: lines, count } = this.#visible();
         return html`<div class=${this.#selected.name || this.#creating ? 'split selected' : 'split'}>
             <section class="list" aria-label=${t('page.properties')}>
-                ${this.app.choice.render()}
                 <div class="tools">
                     <input
                         type="search"
@@ -242,7 +251,7 @@ export class PropertiesPage extends Part {
                         @input=${(/** @type {any} */ event) => this.#find(event.target.value)}
                         @keydown=${(/** @type {KeyboardEvent} */ event) => this.#leaveSearch(event)}
                     />
-                    ${this.app.session.caller.write.length
+                    ${this.app.frame.isWritable
                         ? html`<button @click=${() => this.#create(true)}>${t('newProperty')}</button>`
                         : nothing}
                 </div>
@@ -300,12 +309,12 @@ export class PropertiesPage extends Part {
     /** @param {import('./tree.js').Row[]} lines */
     #lineWindow(lines) {
         const top = this.#tree?.scrollTop ?? 0;
-        const first = Math.max(0, Math.floor(top / ROW_PX) - ROWS_AROUND);
-        const shown = Math.ceil((this.#tree?.clientHeight || innerHeight) / ROW_PX) + 2 * ROWS_AROUND;
+        const first = Math.max(0, Math.floor(top / rowPx()) - ROWS_AROUND);
+        const shown = Math.ceil((this.#tree?.clientHeight || innerHeight) / rowPx()) + 2 * ROWS_AROUND;
         const place = (/** @type {Element | undefined} */ element) => {
             if (element instanceof HTMLElement) {
-                element.style.height = `${(lines.length - first) * ROW_PX}px`;
-                element.style.marginTop = `${first * ROW_PX}px`;
+                element.style.height = `${(lines.length - first) * rowPx()}px`;
+                element.style.marginTop = `${first * rowPx()}px`;
             }
         };
         return html`<div
@@ -358,31 +367,37 @@ export class PropertiesPage extends Part {
     /** @param {import('./properties-model.js').Shown} shown */
     #summary(shown) {
         const { name, stored, other, all } = shown;
-        const { choice, drafts, failures, properties, session } = this.app;
+        const { choice, drafts, failures, properties } = this.app;
         const edited = choice.edited(shown);
         const names = [edited, stored.name, ...all.map((it) => it.name)];
         const draft = other && stored.revision > 0 ? undefined : (drafts.all.get(edited) ?? drafts.all.get(stored.name));
         const hasFailed = failures.all.some(
             (failed) => failed.names?.includes(name) && (choice.showsAll || failed.application === choice.name),
         );
-        // Other applications don't reveal their deployed values.
-        const unset = choice.other ? 'notStored' : 'notSet';
-        const displayed = draft ?? other ?? stored;
-        const missing = draft ? 'change.REMOVE' : session.may('read', name) ? unset : 'notVisible';
+        // A shared value that the user can't see would win against the deployed one.
+        const isKnown = choice.seesAll(name) || stored.revision > 0;
+        const displayed = draft ?? (isKnown ? other : undefined) ?? stored;
+        const missing = draft ? t('change.REMOVE') : this.#missing(name);
         const others = all.filter((it) => it.revision > 0 && (it !== stored || (other && !draft)));
         // The values of other profiles take the place of the time.
         const time = others.length || stored.revision === 0 ? '' : shortlyAgo(stored.modifiedAt);
         const changed = [stored.modifiedBy, time].filter(Boolean).join(', ');
-        const origin = draft ? '' : other ? t('from', { source: sourceName(other.source ?? '') }) : changed;
+        const origin = draft
+            ? ''
+            : !other
+              ? changed
+              : isKnown
+                ? t('from', { source: sourceName(other.source ?? '') })
+                : t('deployedIs', { value: asText(other) });
         const isShared = choice.ownPrefix && (draft || stored.revision > 0);
         const profile = draft || !other ? profiled(displayed.name)[0].slice(0, -1) || (isShared ? t('shared') : '') : '';
         const text = displayed.masked
             ? t('hidden')
-            : (displayed.value ?? t(missing)).slice(0, TEXT_MAX) + unit(properties.declarations(name), displayed.value);
+            : (displayed.value ?? missing).slice(0, TEXT_MAX) + unit(properties.declarations(name), displayed.value);
         return html`${names.some((it) => properties.planned.has(it))
                 ? html`<span role="img" aria-label=${t('planned')} title=${t('planned')}>◷</span>`
                 : nothing}
-            ${hasFailed ? html`<span class="changed bad">${t('rejectedMark')}</span>` : nothing}
+            ${this.#unusedMark(stored)} ${hasFailed ? html`<span class="changed bad">${t('rejectedMark')}</span>` : nothing}
             ${names.some((it) => properties.dropped.has(it))
                 ? html`<span class="changed">${t('filter.dropped')}</span>`
                 : nothing}
@@ -401,6 +416,39 @@ export class PropertiesPage extends Part {
                 : nothing}`;
     }
 
+    /**
+     * What a line says in place of a value.
+     *
+     * @param {string} name
+     */
+    #missing(name) {
+        const { choice, properties, session } = this.app;
+        const entries = properties.entries(name).length;
+        if (!choice.seesAll(name)) {
+            return t('noOwnValue');
+        } else if (entries) {
+            return t('entries', { n: entries });
+        } else if (choice.other) {
+            return t(choice.deployed && properties.declared.has(name) ? 'noValue' : 'deployedUnknown');
+        }
+        return t(session.may('read', name) ? 'notSet' : 'notVisible');
+    }
+
+    /**
+     * Most applications don't read most shared values, and a store with one application may have values for other readers.
+     *
+     * @param {import('./properties-model.js').Property} stored
+     */
+    #unusedMark({ name, revision }) {
+        const { choice, properties } = this.app;
+        const unused = revision > 0 ? properties.unused.get(name) : undefined;
+        return unused && (unused.didYouMean || choice.other)
+            ? html`<span class=${unused.didYouMean ? 'changed bad' : 'changed'}
+                  >${t(unused.didYouMean ? 'typoMark' : 'unusedMark')}</span
+              >`
+            : nothing;
+    }
+
     /** @param {boolean} creating whether the form for a new property is shown */
     #create(creating) {
         this.#creating = creating;
@@ -413,9 +461,9 @@ export class PropertiesPage extends Part {
             const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('name')).trim();
             this.app.show(name.startsWith('%') ? name : this.app.choice.prefixFor(name) + name);
         };
-        const { choice, properties, session } = this.app;
+        const { choice, properties } = this.app;
         const unset = properties.all.filter((property) => property.stored.revision === 0).map((property) => property.name);
-        const levels = session.caller.admin ? properties.levelNames : [];
+        const levels = this.#levels;
         return html`<form @submit=${submit}>
             <h2>${t('newProperty')}</h2>
             <label class="field">
@@ -432,14 +480,14 @@ export class PropertiesPage extends Part {
                 />
             </label>
             <datalist id="declared">${[...unset, ...levels].map((name) => html`<option value=${name}></option>`)}</datalist>
-            <p class="muted">${t('nameHint')}</p>
+            <p class="muted">${choice.ownPrefix ? visible(t('ownNameHint', { application: choice.name })) : t('nameHint')}</p>
             ${levels.length
                 ? html`<p class="muted">${t('levelsHint')}</p>
                       <ul class="names">
                           ${levels.slice(0, LEVELS_MAX).map(
                               (name) =>
                                   html`<li>
-                                      <a translate="no" href=${choice.address(choice.ownPrefix + name)}>${name}</a>
+                                      <a translate="no" href=${addressOf(choice.ownPrefix + name)}>${name}</a>
                                   </li>`,
                           )}
                       </ul>`
@@ -461,9 +509,13 @@ function focusNew(element) {
  * @param {import('./properties-model.js').Property} property that is stored, but not used
  * @param {boolean} isShared whether the store has several applications
  */
-function otherProfile({ name, value, masked }, isShared) {
-    const text = masked ? t('hidden') : withSigns((value ?? '').slice(0, TEXT_MAX));
-    return `${profiled(name)[0].slice(0, -1) || t(isShared ? 'shared' : 'allProfiles')}: ${text}`;
+function otherProfile(property, isShared) {
+    return `${profiled(property.name)[0].slice(0, -1) || t(isShared ? 'shared' : 'allProfiles')}: ${asText(property)}`;
+}
+
+/** @param {{ value?: string | null, masked?: boolean }} property */
+function asText({ value, masked }) {
+    return masked ? t('hidden') : withSigns((value ?? '').slice(0, TEXT_MAX));
 }
 
 /**

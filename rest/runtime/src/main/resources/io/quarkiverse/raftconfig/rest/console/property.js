@@ -1,5 +1,6 @@
 import { html, nothing } from './lit/lit-html.js';
 import { keyed } from './lit/directives/keyed.js';
+import { addressOf } from './address.js';
 import { buildUses, readBuildUses } from './build-uses.js';
 import { changeOf } from './drafts.js';
 import { approvalNote, effects } from './effects.js';
@@ -10,9 +11,11 @@ import { profiled } from './names.js';
 import { Part } from './part.js';
 import { afterPause, author, changeList, problem, reason, time, triedMark, value, whyField } from './parts.js';
 import { STORE } from './properties-model.js';
+import { secretField } from './secrets.js';
+import { sharedNote } from './shared.js';
 import { t } from './texts.js';
 import { applied, ownName, place, readUses, sourceName, usedOn } from './uses.js';
-import { hasHidden } from './visible.js';
+import { hasHidden, visible } from './visible.js';
 
 const CHECK_MILLIS = 250;
 const HISTORY_MAX = 20;
@@ -75,6 +78,7 @@ export class PropertyView extends Part {
             choice.name,
             choice.isShared,
             choice.other?.builds.map(({ id }) => id),
+            choice.isStopped,
             [...applications.startupValues],
             this.app.failures.of(this.name).length,
         ];
@@ -91,7 +95,7 @@ export class PropertyView extends Part {
                 this.#load(properties.get(this.name));
             }
             const { other, showsAll } = choice;
-            const ofBuilds = other ? await readBuildUses(api, other, shown.name) : [];
+            const ofBuilds = other && !choice.isStopped ? await readBuildUses(api, other, shown.name) : [];
             const uses = other || showsAll ? [] : await readUses(this.app, shown).catch(() => null);
             if (uses && this.#asked === now) {
                 this.#uses = uses;
@@ -111,11 +115,9 @@ export class PropertyView extends Part {
             return html`<p class="notice muted">${t('loading')}</p>`;
         }
         const element = this.app.properties.elementOf(name);
-        return html`<a class="back" href="#/properties">← ${t('page.properties')}</a>
+        return html`<a class="back" href=${addressOf('')}>← ${t('page.properties')}</a>
             <h2 class="title" translate="no">${profiled(name)[1]}</h2>
-            ${element
-                ? html`<p><a href=${`#/properties/${encodeURIComponent(element)}`}>${t('partOf', { element })}</a></p>`
-                : nothing}
+            ${element ? html`<p><a href=${addressOf(element)}>${t('partOf', { element })}</a></p>` : nothing}
             ${this.app.session.may('read', name)
                 ? this.#visible(this.app.properties.get(name))
                 : html`<p class="note">${t('notVisibleHint')}</p>
@@ -136,12 +138,15 @@ export class PropertyView extends Part {
             this.#load(property);
         }
         this.refresh();
-        const { choice, failures, properties, proposals } = this.app;
+        const { choice, failures, frame, properties, proposals } = this.app;
         const shown = properties.shown(name);
         const deployed = properties.without(name);
         const isUsed = properties.isUsed(name);
         const isEnding = properties.planned.get(name)?.kind === 'END';
-        return html`${this.#applied(name, shown)} ${failures.render(failures.of(name))} ${this.#variants(shown)}
+        const meant = property.revision > 0 ? properties.unused.get(name)?.didYouMean : undefined;
+        return html`${this.#applied(name, shown)}
+        ${meant ? html`<p class="conflict">${visible(t('didYouMean', { name: meant }))}</p>` : nothing}
+        ${failures.render(failures.of(name))} ${this.#variants(shown)}
         ${property.revision === 0
             ? html`<p class="muted">${t(shown.stored.revision === 0 && !choice.isShared ? 'notSetHint' : 'notSetFor')}</p>`
             : html`${isUsed || choice.isShared
@@ -162,7 +167,8 @@ export class PropertyView extends Part {
                         </p>`
                       : nothing}`}
         ${this.app.plans.render(name)} ${proposals.section(proposals.of(name))}
-        ${this.app.session.may('write', name) ? this.#editor(property) : readOnly(property)} ${this.#declared()}
+        ${frame.mayWrite(name) ? this.#editor(property) : frame.covers(name) ? readOnly(property) : sharedNote(this.app, name)}
+        ${this.#declared()}
         ${property.revision === 0 || !this.#isOfMembers(name)
             ? nothing
             : usedOn(name, this.#uses, properties, this.app.drafts.all.has(name))}
@@ -184,12 +190,14 @@ export class PropertyView extends Part {
      * @param {import('./properties-model.js').Shown} shown
      */
     #applied(name, shown) {
-        const { applications, choice, session } = this.app;
+        const { applications, choice } = this.app;
         const profile = profiled(name)[0].slice(1, -1);
         if (this.#isOfMembers(name)) {
             return applied(this.#isCurrent ? this.#uses : [], shown, this.app);
+        } else if (choice.isStopped) {
+            return html`<p class="note">${visible(t('noInstance', { application: choice.name }))}</p>`;
         } else if (choice.other && choice.concerns(name)) {
-            return buildUses(choice.other, this.#isCurrent ? this.#buildUses : [], shown.name, session);
+            return buildUses(choice.other, this.#isCurrent ? this.#buildUses : [], shown.name, this.app);
         }
         const isAbsent = applications.absent.includes(profile);
         return html`<p class="note">${isAbsent ? t('absentProfiles', { profiles: `%${profile}` }) : t('chooseHint')}</p>`;
@@ -201,7 +209,7 @@ export class PropertyView extends Part {
      * @param {import('./properties-model.js').Shown} shown
      */
     #variants({ name, stored, other, all }) {
-        const { choice } = this.app;
+        const { choice, session } = this.app;
         const { ownPrefix, isShared, showsAll } = choice;
         const names = new Set([ownPrefix + name, name, ...all.map((it) => it.name), this.name ?? name]);
         // A value can win without being in use.
@@ -221,9 +229,11 @@ export class PropertyView extends Part {
                             ? t('onlyFor', { application: choice.name })
                             : profile.slice(0, -1);
                       const wins = !showsAll && !other && stored.revision > 0 && stored.name === it;
-                      return html`<a href=${choice.address(it)} aria-current=${it === this.name ? 'true' : 'false'}>
+                      return html`<a href=${addressOf(it)} aria-current=${it === this.name ? 'true' : 'false'}>
                           <b>${label}</b>
-                          ${property.revision === 0 ? t('notSet') : value(property.value, property.masked)}
+                          ${property.revision === 0
+                              ? t(session.may('read', it) ? 'notSet' : 'notVisible')
+                              : value(property.value, property.masked)}
                           ${wins ? mark : nothing}
                           ${this.app.properties.planned.has(it)
                               ? html`<span role="img" aria-label=${t('planned')}>◷</span>`
@@ -261,15 +271,12 @@ export class PropertyView extends Part {
         };
         return html`<form class="editor" @submit=${submit}>
             <div class="field"><label for="value">${t('value')}</label> ${keyed(name, valueField(this.app, name, edit))}</div>
+            ${secretField(this.app, property)}
             ${!draft && property.value && hasHidden(property.value)
                 ? html`<p class="note">${t('hasHidden')} ${value(property.value)}</p>`
                 : nothing}
             ${draft ? changeList([changeOf(draft, this.app.properties)]) : nothing}
-            ${draft?.value === null
-                ? html`<p class="note">
-                      ${t(this.app.properties.without(name)?.source === STORE ? 'willBeReplaced' : 'willBeRemoved')}
-                  </p>`
-                : nothing}
+            ${draft?.value === null ? html`<p class="note">${t(this.#afterRemoval(name))}</p>` : nothing}
             ${draft
                 ? whyField(this.app.session.caller.name, draft.comment, (comment) => drafts.explain(name, comment))
                 : nothing}
@@ -291,9 +298,18 @@ export class PropertyView extends Part {
                 </button>
             </footer>
             ${draft && drafts.isOutdated(draft) ? conflict(this.app, draft) : problem(draft?.problem)}
-            ${draft ? [effects(this.app, [draft]), approvalNote([draft])] : nothing}
+            ${draft ? [effects(this.app, [draft]), approvalNote(this.app, [draft])] : nothing}
             ${draft?.note && !draft.problem ? html`<p class="note" role="status">${draft.note}</p>` : nothing}
         </form>`;
+    }
+
+    /** @param {string} name */
+    #afterRemoval(name) {
+        const { choice, properties } = this.app;
+        if (!choice.seesAll(profiled(name)[1])) {
+            return 'willBeSharedOrDeployed';
+        }
+        return properties.without(name)?.source === STORE ? 'willBeReplaced' : 'willBeRemoved';
     }
 
     /**
@@ -309,7 +325,7 @@ export class PropertyView extends Part {
         const declarations = this.#declarations;
         const { choice, properties } = this.app;
         const name = this.name ?? '';
-        if (choice.problem || !choice.concerns(name)) {
+        if (choice.problem || !choice.concerns(name) || (choice.other && !choice.build)) {
             return nothing;
         }
         const isNew = properties.get(name).revision === 0;
@@ -335,7 +351,7 @@ export class PropertyView extends Part {
     /** @param {string} name */
     #past(name) {
         const current = this.app.properties.get(name);
-        const mayWrite = this.app.session.may('write', name);
+        const mayWrite = this.app.frame.mayWrite(name);
         const action = (/** @type {any} */ made) => {
             // The newest change is undone, and an older value chosen.
             if (made === this.#history[0]) {

@@ -19,6 +19,7 @@ import { visible } from './visible.js';
  * @property {boolean} outdated whether a property was written since
  * @property {string[]} [changedSince] which ones
  * @property {string[]} [needsAdminFor] its properties that only administrators may write
+ * @property {string} [retires] the application that it removes from the store, with its tokens
  * @property {{ at: string, reason: string }} [failedTrial] why it was approved, but not saved
  * @property {import('./parts.js').Change[]} changes
  */
@@ -40,8 +41,17 @@ export class Proposals extends Part {
     /** The cluster and the user for which they were read. */
     #read = '';
 
+    /** Those that concern the frame. */
+    get shown() {
+        const { frame } = this.app;
+        return this.all.filter(
+            ({ changes, retires }) =>
+                (retires && frame.covers(`%${retires}.`)) || changes.some(({ name }) => frame.covers(name)),
+        );
+    }
+
     get size() {
-        return this.all.length;
+        return this.shown.length;
     }
 
     /** @returns {string[]} the names of all properties that they change */
@@ -107,7 +117,7 @@ export class Proposals extends Part {
      * @param {Proposal} proposal
      */
     async made({ revision, by, changes, needsAdminFor }) {
-        const { api } = this.app;
+        const { api, session } = this.app;
         const names = changes.map((change) => change.name);
         const query = { comment: t('replaced', { revision }) };
         for (const it of this.all.filter((it) => it.by === by && it.revision < revision)) {
@@ -115,7 +125,8 @@ export class Proposals extends Part {
                 await api.ask('DELETE', `proposals/${it.revision}`, { query }).catch(() => {});
             }
         }
-        this.app.say([t('proposedNow'), needsAdminFor ? t('needsAdmin', { names: some(needsAdminFor) }) : ''].join(' '));
+        const forAdmins = session.forAdmins(needsAdminFor);
+        this.app.say([t('proposedNow'), forAdmins.length ? t('needsAdmin', { names: some(forAdmins) }) : ''].join(' '));
         await this.read();
     }
 
@@ -204,9 +215,10 @@ export class Proposals extends Part {
     /** @param {Proposal} proposal */
     #card(proposal) {
         const { session } = this.app;
-        const { by, at, comment, outdated, changedSince, needsAdminFor, failedTrial, changes } = proposal;
+        const { by, at, comment, outdated, changedSince, failedTrial, changes } = proposal;
+        const forAdmins = session.forAdmins(proposal.needsAdminFor);
         const unwritable = changes.map(({ name }) => name).filter((name) => !session.may('write', name));
-        const mayWrite = unwritable.length === 0 && (session.caller.admin || !needsAdminFor);
+        const mayWrite = unwritable.length === 0 && (session.caller.admin || forAdmins.length === 0);
         const obstacle = unwritable.length ? 'mayNotApprove' : session.caller.approves === false ? 'noApprover' : '';
         return html`<li class="proposal">
             <p><b>${person(by)}</b> ${time(at)}${reason(comment)}</p>
@@ -216,8 +228,8 @@ export class Proposals extends Part {
                       ${t('proposalOutdated')} ${changedSince ? t('changedNames', { names: some(changedSince) }) : ''}
                   </p>`
                 : nothing}
-            ${needsAdminFor && !outdated
-                ? html`<p class="conflict">${t('needsAdmin', { names: some(needsAdminFor) })}</p>`
+            ${forAdmins.length && !outdated
+                ? html`<p class="conflict">${t('needsAdmin', { names: some(forAdmins) })}</p>`
                 : nothing}
             ${obstacle && !outdated && by !== session.caller.name
                 ? html`<p class="muted">${t(obstacle, { names: some(unwritable) })}</p>`
@@ -261,9 +273,9 @@ export class Proposals extends Part {
     render() {
         return html`<section class="page">
             <h2>${t('page.proposals')}</h2>
-            ${this.all.length
+            ${this.size
                 ? html`<ol class="timeline">
-                      ${this.all.map((proposal) => this.#card(proposal))}
+                      ${this.shown.map((proposal) => this.#card(proposal))}
                   </ol>`
                 : html`<p class="notice">${t('noProposals')}</p>`}
         </section>`;
@@ -287,13 +299,14 @@ export class Proposals extends Part {
  *
  * @param {Proposal} proposal
  */
-function schedule({ trial, begins, ends }) {
+function schedule({ trial, begins, ends, retires }) {
     const parts = [
         trial && t('proposalTried'),
         begins && t('proposalBegins', { at: when(begins) }),
         ends && t('proposalEnds', { at: when(ends) }),
     ].filter(Boolean);
-    return parts.length ? html`<p class="muted">${parts.join(' ')}</p>` : nothing;
+    return html`${retires ? html`<p class="conflict">${visible(t('proposalRetires', { application: retires }))}</p>` : nothing}
+    ${parts.length ? html`<p class="muted">${parts.join(' ')}</p>` : nothing}`;
 }
 
 /** @param {string} text a time, or a duration such as `10m` */

@@ -24,6 +24,7 @@ import { trialCard } from './trial.js';
  * @property {boolean} [isTried] whether the changes begin with a trial in any case
  * @property {import('./effects.js').Checked[]} [checked] who uses them, and whether a second person has to approve them
  * @property {boolean} [needsReason] whether the user must say why; false if nobody would see it
+ * @property {boolean} [hasReason] whether the user can say why, although there are no changes to show
  * @property {boolean} [isDangerous]
  * @property {boolean} [isPlannable] whether the changes can begin later, and end by themselves
  * @property {(comment: string | undefined, options: Options) => Promise<string | void>} apply returns why it failed; an empty text if the page shows that already
@@ -32,6 +33,7 @@ import { trialCard } from './trial.js';
  * @property {import('./trial.js').Trial} [trial] which comes first
  * @property {boolean} [skipsTrial] whether an administrator leaves out the trial that is needed
  * @property {boolean} [skipsApproval] whether an administrator leaves out the approval that is needed
+ * @property {boolean} [isSecret] whether all values are stored as secrets
  * @property {string} [at] when the changes begin
  * @property {string} [until] when the earlier values return: a time, or a duration
  */
@@ -198,7 +200,7 @@ export class Review extends Part {
         const maySkip = this.app.session.caller.admin && checked.some((change) => change.needsApproval);
         return [
             maySkip ? this.#checkbox('emergency', t('skipApproval')) : nothing,
-            this.#chosen.emergency ? nothing : approvalNote(checked),
+            this.#chosen.emergency ? nothing : approvalNote(this.app, checked),
         ];
     }
 
@@ -302,7 +304,9 @@ export class Review extends Part {
                 ${this.#approval(plan)} ${plan.note ?? nothing}
                 ${changes?.length === 0 ? html`<p>${t('nothingDiffers')}</p>` : nothing} ${conflicts}
                 ${changes?.length ? changeList(changes) : nothing}
-                ${changes && plan.needsReason !== false ? whyField(name, comment, plan.typed, isReasonNeeded) : nothing}
+                ${(changes || plan.hasReason) && plan.needsReason !== false
+                    ? whyField(name, comment, plan.typed, isReasonNeeded)
+                    : nothing}
                 ${this.#options(plan)} ${changes?.length ? [this.#ending(changes), this.#cancelled(changes)] : nothing}
                 ${this.#progress ? trialCard(this.#progress) : nothing} ${problem(this.#problem)}
                 <footer>

@@ -13,21 +13,36 @@ import { make } from './writes.js';
  * @typedef {Pick<import('./review.js').Plan, 'title' | 'action' | 'comment'>} Wording
  */
 
+/** The store marks a rollback only in its comment. The server may put an approval or an exemption in front. */
+const MARK = 'Rollback to revision ';
+const MARKED = new RegExp(`^((?:proposed by .*?: |without approval: |without a trial: )*)${MARK}(\\d+)(?:: (.*))?$`, 's');
+
+/**
+ * @param {string | null} comment of a revision
+ * @returns {{ toRevision: number, comment: string } | undefined} with the rest of the comment; undefined for another change
+ */
+export function rollbackOf(comment) {
+    const [, before, revision, why] = MARKED.exec(comment ?? '') ?? [];
+    return revision ? { toRevision: Number(revision), comment: why ? before + why : before.slice(0, -2) } : undefined;
+}
+
 /** The dialogs that undo a revision, or go back to one. Each begins with a dry run, and says what will happen. */
 export class Rollbacks extends Part {
     /**
-     * Undoes one revision. What was changed again since then stays as it is.
+     * Undoes one revision within the frame. What was changed again since then stays as it is.
      *
      * @param {import('./history.js').Revision} made
      */
-    async undo({ revision, changes }) {
-        const { api, properties, session } = this.app;
+    async undo({ revision, changes: all }) {
+        const { api, choice, frame, properties, session } = this.app;
+        const changes = all.filter(({ name }) => frame.covers(name));
         const undoable = changes.filter(
             ({ name, type, masked }) => !masked && properties.get(name).revision === (type === 'REMOVE' ? 0 : revision),
         );
         const left = changes.length - undoable.length;
         const wording = { title: t('undoTitle', { revision }), action: t('undo'), comment: t('undoOf', { revision }) };
-        const prefix = session.caller.write.find((start) => undoable.every(({ name }) => name.startsWith(start)));
+        const prefixes = choice.ownPrefix ? [choice.ownPrefix] : session.caller.write;
+        const prefix = prefixes.find((start) => undoable.every(({ name }) => name.startsWith(start)));
         const asRollback =
             !left && prefix !== undefined && revision === properties.revision
                 ? () => this.#rollBack({ toRevision: revision - 1, prefix }, wording, `"${revision}"`)
@@ -82,9 +97,10 @@ export class Rollbacks extends Part {
      * @param {string} [eTag] the state that the store must have; by default the present one
      */
     async #rollBack(target, wording, eTag) {
-        const { api, properties } = this.app;
+        const { api, frame, properties } = this.app;
         try {
-            const headers = { 'If-Match': eTag ?? (await this.app.storeETag()) };
+            const seen = await (eTag ? this.app.renewed(eTag) : this.app.storeETag());
+            const headers = { 'If-Match': seen };
             const dryRun = api.ask('POST', 'rollbacks', { query: { dryRun: true }, body: target, headers });
             const [preview] = await Promise.all([dryRun, this.app.plans.read()]);
             const changes = [
@@ -94,14 +110,19 @@ export class Rollbacks extends Part {
                 })),
                 ...(preview.plans ?? []).map(changeOfPlan),
             ];
+            const objection = frame.objection(changes);
             this.app.review.open({
                 ...wording,
                 note: warnings(preview),
+                conflicts: objection ? [problem(`${objection} ${t('narrowRollback')}`)] : [],
                 changes,
                 checked: changes,
-                apply: async (comment, { skipsApproval }) => {
+                apply: async (why, { skipsApproval }) => {
                     const query = { approval: skipsApproval ? 'none' : undefined };
-                    await this.app.done(await api.write('POST', 'rollbacks', { query, body: { ...target, comment }, headers }));
+                    // Without a reason, the server writes the same words.
+                    const body = { ...target, comment: why && `${MARK}${target.toRevision}: ${why}` };
+                    const current = { 'If-Match': await this.app.renewed(seen) };
+                    await this.app.done(await api.write('POST', 'rollbacks', { query, body, headers: current }));
                 },
             });
         } catch (failure) {

@@ -1,7 +1,8 @@
 import { LoginNeeded, OtherUser } from './api.js';
 import { whatIsMissing } from './environment.js';
 import { Live } from './live.js';
-import { covers } from './names.js';
+import { declaredLevel } from './loglevels.js';
+import { covers, profiled, profileOf } from './names.js';
 import { Part } from './part.js';
 
 const STATUS_MILLIS = 3_000;
@@ -15,6 +16,8 @@ const STATUS_MILLIS = 3_000;
  * @property {string[]} writable
  * @property {boolean} admin
  * @property {boolean} [approves] whether the user may approve the changes of others; missing during an update
+ * @property {{ name: string, right: 'read' | 'write' | 'own' }[]} [applications] by the pattern of roles
+ * @property {string[]} [sharedProfiles] only with such rights, which include the shared values
  * @property {string} [logout] where the user can log out; relative to this resource
  */
 
@@ -51,7 +54,48 @@ export class Session extends Part {
      * @param {string} name
      */
     may(right, name) {
-        return this.caller[right === 'read' ? 'readable' : 'writable'].some((prefix) => covers(prefix, name));
+        const { sharedProfiles, readable, writable } = this.caller;
+        const isShared = name.startsWith('%') ? sharedProfiles?.includes(profileOf(name)) : name && sharedProfiles;
+        return right === 'read'
+            ? Boolean(isShared) || readable.some((prefix) => covers(prefix, name))
+            : writable.some((prefix) => covers(prefix, name));
+    }
+
+    /** With these, lists have all that the user may read. For a team, the server leaves out the other applications. */
+    get prefixes() {
+        return this.caller.sharedProfiles ? [''] : this.caller.read;
+    }
+
+    /** @param {string} application */
+    #rightFor(application) {
+        return this.caller.applications?.find(({ name }) => name === application)?.right;
+    }
+
+    /**
+     * Whether the user may manage the tokens of an application, and retire it.
+     *
+     * @param {string} application
+     */
+    owns(application) {
+        return this.caller.admin || this.#rightFor(application) === 'own';
+    }
+
+    /**
+     * Whether the user may change log levels as a member of a team, and so without an administrator.
+     *
+     * @param {string} prefix such as `%orders.`, or a name that begins with it
+     */
+    hasLevelsOf(prefix) {
+        return ['write', 'own'].includes(this.#rightFor(profileOf(prefix)) ?? '');
+    }
+
+    /** @param {string[]} [names] that the server says need an administrator; the result has those that do for this team too */
+    forAdmins(names = []) {
+        return names.filter((name) => !this.hasLevelsOf(name) || declaredLevel(profiled(name)[1]).length === 0);
+    }
+
+    get isFollower() {
+        return this.status?.role === 'OBSERVER';
     }
 
     /** @param {AbortSignal} signal ends it */
@@ -114,7 +158,9 @@ export class Session extends Part {
             this.app.review.close();
             this.app.properties.clear();
             this.app.applications.all = [];
+            this.app.applications.gone = [];
             this.app.choice.other = undefined;
+            this.app.setup.leave();
         }
     }
 

@@ -1,4 +1,5 @@
 import { html, nothing } from './lit/lit-html.js';
+import { entryList } from './entries.js';
 import { indexed, profiled } from './names.js';
 import { value } from './parts.js';
 import { STORE } from './properties-model.js';
@@ -166,7 +167,8 @@ export function ownName({ environment }) {
  * @param {Shown} shown
  * @param {import('./app.js').App} app
  */
-export function applied(uses, shown, { applications, choice, properties, session }) {
+export function applied(uses, shown, app) {
+    const { applications, choice, properties, session } = app;
     const answers = uses.filter((use) => !use.failed);
     const isUncertain = applications.startupValues.size || session.status?.stale?.length;
     const all = answers.length || isUncertain ? answers : [expected(shown)];
@@ -179,13 +181,16 @@ export function applied(uses, shown, { applications, choice, properties, session
         // Nobody knows: the application does not declare the name, and nothing is stored.
         return nothing;
     }
+    // The entries of a map have names of their own.
+    const entries = properties.entries(shown.name);
+    const isMap = (/** @type {Use} */ { tried, rejected, isPinned, storedAs, others }) =>
+        entries.length > 0 && !tried && !rejected && !isPinned && !storedAs && others.every(({ source }) => source === null);
+    const what = (/** @type {Use} */ use) => (isMap(use) ? entryList(app, shown.name, entries) : used(use, properties));
     return html`<div class="applied" role="status">
         ${isSame
-            ? html`<p>
-                  <b>${t('uses', { what: choice.isShared ? choice.name : ownName(session) })}</b> ${used(all[0], properties)}
-              </p>`
+            ? html`<p><b>${t('uses', { what: choice.isShared ? choice.name : ownName(session) })}</b> ${what(all[0])}</p>`
             : html`<ul>
-                  ${all.map((use) => html`<li><b>${t('uses', { what: use.node })}</b> ${used(use, properties)}</li>`)}
+                  ${all.map((use) => html`<li><b>${t('uses', { what: use.node })}</b> ${what(use)}</li>`)}
               </ul>`}
         ${pending(all)}
     </div>`;

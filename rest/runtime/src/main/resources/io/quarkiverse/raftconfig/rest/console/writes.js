@@ -23,12 +23,11 @@ import { DURATION, followTrial } from './trial.js';
  * @returns {Promise<Done>}
  */
 export async function make(app, write, options = {}, isProposal = false) {
-    const { trial, at, until, skipsTrial, skipsApproval } = options;
-    const proposed = isProposal && !skipsApproval;
+    const { trial, at, until } = options;
+    const proposed = isProposal && !options.skipsApproval;
     try {
         if (!trial && !proposed && !at && !until) {
-            const query = { trial: skipsTrial ? 'none' : undefined, approval: skipsApproval ? 'none' : undefined };
-            return await app.api.write('POST', 'transactions', { query, body: write });
+            return await app.api.write('POST', 'transactions', { query: parameters(options), body: write });
         }
         return await makeCompared(app, write, options, proposed);
     } catch (failure) {
@@ -37,6 +36,15 @@ export async function make(app, write, options = {}, isProposal = false) {
         }
         throw failure;
     }
+}
+
+/** @param {import('./review.js').Options} options */
+function parameters({ trial, skipsTrial, skipsApproval, isSecret }) {
+    return {
+        trial: skipsTrial ? 'none' : trial && DURATION,
+        approval: skipsApproval ? 'none' : undefined,
+        secret: isSecret || undefined,
+    };
 }
 
 /**
@@ -50,19 +58,13 @@ export async function make(app, write, options = {}, isProposal = false) {
  * @returns {Promise<Done>}
  */
 async function makeCompared(app, { compare, success, comment }, options, proposed) {
-    const { trial, at, until, skipsTrial, skipsApproval } = options;
+    const { trial, at, until } = options;
     const headers = { 'If-Match': await app.storeETag(), 'Content-Type': 'application/merge-patch+json' };
     await app.refresh(compare.map(({ name }) => name));
     if (compare.some(({ name, revision = 0 }) => app.properties.get(name).revision !== revision)) {
         return { succeeded: false, revision: 0 };
     }
-    const query = {
-        at,
-        until,
-        comment,
-        trial: skipsTrial ? 'none' : trial && DURATION,
-        approval: skipsApproval ? 'none' : undefined,
-    };
+    const query = { at, until, comment, ...parameters(options) };
     const patch = { query, headers, body: Object.fromEntries(success.map(({ name, value }) => [name, value])) };
     // The trial of a proposal begins when it is approved.
     const done =
