@@ -86,6 +86,30 @@ class ConsoleEffectsIT {
     }
 
     @Test
+    void aStoredTypoIsMarked() {
+        Visitor alice = CONSOLE.visitor("alice");
+        CONSOLE.nodes().put("bob", "shop.gift-wrapp", "true");
+        try {
+            alice.select("shop.gift-wrapp");
+
+            assertThat(alice.line("gift-wrapp")).containsText("typo?");
+            alice.sees("Did you mean shop.gift-wrap?");
+        } finally {
+            CONSOLE.nodes().request(CONSOLE.nodes().any(), "DELETE", "properties/shop.gift-wrapp", null);
+        }
+    }
+
+    @Test
+    void aMapShowsTheEntriesOfItsFile() {
+        Visitor alice = CONSOLE.visitor("alice");
+
+        alice.select("shipping.rates");
+
+        alice.sees("uses 2 entries at 7 de 5");
+        assertThat(alice.line("rates")).containsText("2 entries");
+    }
+
+    @Test
     void aMemberWithStartupValuesDoesNotClaimThePresentValue() {
         // given a member that was started with the revision before a change
         Nodes nodes = CONSOLE.nodes();
@@ -113,6 +137,7 @@ class ConsoleEffectsIT {
         Visitor alice = CONSOLE.visitor("alice");
         alice.select("warehouse.zone");
         alice.doesNotSee("Overview");
+        assertThat(alice.page().locator(".frame, .secrecy")).hasCount(0);
 
         nodes.put("bob", "warehouse.zone", "Nowhere");
         alice.sees("The application has rejected a value.");

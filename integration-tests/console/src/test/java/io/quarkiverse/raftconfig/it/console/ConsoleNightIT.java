@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.it.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.List;
 
 import org.assertj.core.api.Assertions;
@@ -12,9 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.options.ColorScheme;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
@@ -73,18 +70,20 @@ class ConsoleNightIT {
         assertThat(alice.find(".restart", "billing-1")).containsText("receipt.thanks");
         alice.sees("The bank is slow");
         alice.sees("the value will be 20");
-        pictures(alice, "overview");
+        alice.pictures("overview");
 
         // when she undoes the cause at its property, then the bean works again
         failure.getByText("%orders.warehouse.zone").click();
         alice.sees("orders has rejected a value");
         alice.doesNotSee("uses this value");
         assertThat(alice.line("zone")).containsText("rejected");
-        pictures(alice, "failure");
+        alice.pictures("failure");
         failure.getByText("Undo this change").click();
         alice.dialogButton("Undo").click();
         alice.sees("orders uses Europe/Berlin");
         alice.go("Overview");
+        alice.sees("orders is in order");
+        alice.choose("All applications");
         alice.sees("1 application needs attention");
 
         // when she goes back, then the dialog says that this would wait for another administrator
@@ -96,7 +95,7 @@ class ConsoleNightIT {
         assertThat(alice.find("dialog .effects li", "no restart")).hasText("Needs no restart: orders, store");
         assertThat(alice.dialogButton("Propose")).isVisible();
         assertThat(alice.page().getByLabel("Emergency")).isInViewport();
-        pictures(alice, "rollback");
+        alice.pictures("rollback");
 
         // and she can write it at once
         alice.page().getByLabel("Emergency").check();
@@ -122,17 +121,19 @@ class ConsoleNightIT {
 
         // and the form for the shared value says who gets it
         alice.find(".variants a", "shared").click();
+        assertThat(alice.value()).hasCount(0);
+        alice.page().getByText("Change it in the shared values").click();
         assertThat(alice.value()).hasValue("Winter sale");
         alice.value().fill("Spring sale");
         alice.sees("Needs no restart: billing");
         alice.sees("Keeps another value: orders");
         alice.page().getByLabel("Search properties").fill("");
-        pictures(alice, "application");
+        alice.pictures("application");
         alice.button("Discard").click();
 
         // and who needs a restart
-        alice.page().locator("#application").selectOption("billing");
-        assertThat(alice.line("zone")).containsText("not stored");
+        alice.choose("billing");
+        assertThat(alice.line("zone")).containsText("UTC");
         alice.select("receipt.thanks");
         alice.value().fill("Goodbye");
         alice.sees("Needs a restart: billing");
@@ -152,7 +153,7 @@ class ConsoleNightIT {
             // when she saves and cancels the question, then nothing is stored
             alice.button("Save").click();
             assertThat(question).containsText("Not checked, because there was no answer: orders");
-            pictures(alice, "unchecked");
+            alice.pictures("unchecked");
             question.getByText("Cancel").click();
             alice.sees("Nothing was saved");
             Assertions.assertThat(STORE.request("bob", "GET", "properties").toString()).doesNotContain("Unchecked");
@@ -170,8 +171,10 @@ class ConsoleNightIT {
     @Test
     void aTeamSeesOnlyItsApplicationWithTheUnitsAndDefaultsOfItsSettings() {
         Visitor olga = STORE.visitor("olga").open("");
+        assertThat(olga.page().locator("#application option")).hasText("orders");
+        olga.go("Overview");
         assertThat(olga.page().locator(".applications a")).hasText("orders");
-        olga.sees("The applications that you can see are in order");
+        olga.sees("orders is in order");
         olga.select("warehouse.count-every");
         olga.sees("a schedule, by default 12h");
 
@@ -241,6 +244,7 @@ class ConsoleNightIT {
         alice.find(".applications a", "orders").click();
 
         alice.select("mirrors[0].host");
+        alice.page().getByText("Change it in the shared values").click();
         assertThat(alice.value()).hasValue("a");
         alice.value().fill("c");
         alice.button("Save").click();
@@ -328,20 +332,5 @@ class ConsoleNightIT {
         STORE.put("maria", "mail.host", "other");
         Visitor bob = STORE.visitor("bob").open("");
         assertThat(bob.find(".news li", "somebody has changed").locator("a")).hasText("mail.host");
-    }
-
-    /** In light, in dark, and on a phone, where nothing may be wider than the screen. */
-    private static void pictures(Visitor visitor, String name) {
-        Page page = visitor.page();
-        Path drafts = Path.of("target", "pictures");
-        Path directory = name.equals("overview") ? Path.of(System.getProperty("console.pictures")) : drafts;
-        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
-        visitor.screenshot(directory.resolve(name + "-dark.png"));
-        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
-        visitor.screenshot(directory.resolve(name + ".png"));
-        page.setViewportSize(375, 820);
-        visitor.screenshot(drafts.resolve(name + "-phone.png"));
-        Assertions.assertThat(page.locator("main").evaluate("main => main.scrollWidth <= innerWidth")).isEqualTo(true);
-        page.setViewportSize(1200, 820);
     }
 }

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -25,12 +27,13 @@ import io.quarkiverse.raftconfig.it.cluster.Reply;
 
 /**
  * The ready-made store for one test class, with approvals. Alice is an administrator, Bob writes, Maria also approves, and Olga
- * has only the properties of {@code orders}.
+ * has only the properties of {@code orders}. Tina owns that application, by the pattern of roles.
  */
 final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
     private static final String SETTING = "quarkus.raft-config.";
+    private static final String KEY = Cluster.secret();
     private static final Map<String, String> ROLES = Map.of("alice", "raft-config-admin", "bob", "raft-config-write",
-            "maria", "raft-config-write,managers", "olga", "orders");
+            "maria", "raft-config-write,managers", "olga", "orders", "tina", "team-orders");
 
     private final Path directory = Path.of(System.getProperty("console.directory")).resolveSibling("store");
     private final int size;
@@ -58,6 +61,8 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
             member.set(SETTING + "names.approval", "payments.*");
             member.set(SETTING + "rights.approve", "managers");
             member.set(SETTING + "rights.prefixes.\"%orders.\".write", "orders");
+            member.set(SETTING + "rights.applications.own", "team-{application}");
+            member.set(SETTING + "secrets.key", KEY);
             member.set(SETTING + "console.color", "#b3261e");
             ROLES.forEach((user, roles) -> {
                 member.set("quarkus.security.users.embedded.users." + user, "of " + user);
@@ -84,12 +89,29 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
 
     /** The application of this module, under another name. It is not started yet. */
     Replica follower(String application, String id) {
-        Replica follower = new Replica(id, Ports.free(), directory.resolve(id),
-                Path.of(System.getProperty("console.app")), Cluster.SMALL_JVM, Map.of(SETTING + "application", application,
-                        SETTING + "follow", String.join(",", addresses), SETTING + "peer.secret", secret()));
+        return follower(id, Map.of(SETTING + "application", application, SETTING + "follow", String.join(",", addresses),
+                SETTING + "peer.secret", secret(), SETTING + "secrets.key", KEY));
+    }
+
+    /** @param settings as the console shows them, one in each line */
+    Replica followerWith(String settings, String id) {
+        return follower(id, settings.lines().map(line -> line.split("=", 2)).collect(Collectors.toMap(it -> it[0], it -> it[1])));
+    }
+
+    private Replica follower(String id, Map<String, String> settings) {
+        Replica follower = new Replica(id, Ports.free(), directory.resolve(id), Path.of(System.getProperty("console.app")),
+                Cluster.SMALL_JVM, settings);
         follower.unset(SETTING + "data-dir");
         followers.add(follower);
         return follower;
+    }
+
+    /** All stored values, by name. */
+    Map<String, String> values() {
+        Map<String, String> values = new TreeMap<>();
+        request("alice", "GET", "properties").path("properties")
+                .forEach(property -> values.put(property.path("name").asText(), property.path("value").asText()));
+        return values;
     }
 
     /** @param name may have a query */

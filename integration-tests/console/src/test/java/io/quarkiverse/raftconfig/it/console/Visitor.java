@@ -3,9 +3,11 @@ package io.quarkiverse.raftconfig.it.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 import org.assertj.core.api.Assertions;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +17,14 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.SelectOption;
 
 /** A user at a browser, who finds things by what they are called. */
 final class Visitor {
     private static final double PATIENCE_MILLIS = 15_000;
+    private static final Set<String> IN_DOCS = Set.of("overview", "overview-dark", "team", "team-dark");
 
     private final BrowserContext context;
     private final Page page;
@@ -121,6 +127,17 @@ final class Visitor {
                 .getByRole(AriaRole.LINK, new Locator.GetByRoleOptions().setName(link).setExact(true)).click();
     }
 
+    /** @param frame an application, {@code Shared values} or {@code All applications} */
+    void choose(String frame) {
+        page.locator("#application").selectOption(new SelectOption().setLabel(frame));
+    }
+
+    /** Chooses a file with these properties on the page for files. */
+    void upload(String properties) {
+        page.locator("input[type=file]").first().setInputFiles(
+                new FilePayload("application.properties", "text/plain", properties.getBytes(StandardCharsets.UTF_8)));
+    }
+
     /** Finds a property and selects it. */
     void select(String name) {
         go("Properties");
@@ -143,6 +160,23 @@ final class Visitor {
 
     void screenshot(Path file) {
         page.screenshot(new Page.ScreenshotOptions().setPath(file));
+    }
+
+    /** In light, in dark, and on a phone, where nothing may be wider than the screen. */
+    void pictures(String name) {
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+        picture(name + "-dark");
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
+        picture(name);
+        page.setViewportSize(375, 820);
+        picture(name + "-phone");
+        Assertions.assertThat(page.locator("main").evaluate("main => main.scrollWidth <= innerWidth")).isEqualTo(true);
+        page.setViewportSize(1200, 820);
+    }
+
+    void picture(String name) {
+        String directory = IN_DOCS.contains(name) ? System.getProperty("console.pictures") : "target/pictures";
+        screenshot(Path.of(directory, name + ".png"));
     }
 
     /** @param failure the name of a test that has failed; a picture shows what the user has seen last */
