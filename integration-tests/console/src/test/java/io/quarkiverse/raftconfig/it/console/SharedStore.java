@@ -31,7 +31,7 @@ import io.quarkiverse.raftconfig.it.cluster.Reply;
  */
 final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
     private static final String SETTING = "quarkus.raft-config.";
-    private static final String KEY = Cluster.secret();
+    private static final String KEY = "only-for-the-tests-of-the-console-0123456789";
     private static final Map<String, String> ROLES = Map.of("alice", "raft-config-admin", "bob", "raft-config-write",
             "maria", "raft-config-write,managers", "olga", "orders", "tina", "team-orders");
 

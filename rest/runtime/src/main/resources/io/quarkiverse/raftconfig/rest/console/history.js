@@ -86,7 +86,7 @@ export class History extends Part {
     }
 
     enter() {
-        const { route, frame, properties } = this.app;
+        const { route, frame, properties, session } = this.app;
         const [page, , range = ''] = route;
         if (page !== 'history' || !properties.loaded || !frame.isReadable) {
             return;
@@ -102,7 +102,8 @@ export class History extends Part {
         if (this.#difference) {
             this.#compare(this.#difference);
         }
-        if (!this.#loaded) {
+        // The watch of a team has no revisions without changes, such as a new plan.
+        if (!this.#loaded || !session.may('read', '')) {
             this.#load(undefined);
         }
     }

@@ -71,7 +71,9 @@ export class Proposals extends Part {
     /** Reads them if that is necessary: most changes and most applications have nothing to do with proposals. */
     async refresh() {
         const { status, caller } = this.app.session;
-        const now = JSON.stringify([status?.clusterId, caller]);
+        // The watch of a team has no revisions without changes, such as a new proposal.
+        const revision = this.app.session.may('read', '') ? 0 : status?.revision;
+        const now = JSON.stringify([status?.clusterId, caller, revision]);
         if (status && now !== this.#read) {
             this.#read = now;
             try {
