@@ -47,7 +47,7 @@ class ConsoleTeamIT {
         tina.value().fill("4711");
         assertThat(tina.page().getByLabel("Secret")).isChecked();
         tina.button("Save").click();
-        tina.sees("orders uses hidden");
+        tina.sees("%orders.shipping.account: saved");
 
         // and she can raise a log level for ten minutes
         tina.select("quarkus.log.level");

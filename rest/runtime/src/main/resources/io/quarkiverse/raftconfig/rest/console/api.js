@@ -146,7 +146,7 @@ export class Api {
     async checked(options, send) {
         const sendWith = (/** @type {string} */ unchecked) => send({ ...options, query: { ...options.query, unchecked } });
         try {
-            return await sendWith(options.query?.dryRun ? 'accept' : 'reject');
+            return await sendWith(String(options.query?.unchecked ?? (options.query?.dryRun ? 'accept' : 'reject')));
         } catch (failure) {
             if (!(failure instanceof Problem)) {
                 throw failure;

@@ -1,5 +1,6 @@
 import { html, nothing, render } from './lit/lit-html.js';
 import { ref } from './lit/directives/ref.js';
+import { repeat } from './lit/directives/repeat.js';
 import { address, addressOf, place } from './address.js';
 import { Api, LoginNeeded, OtherUser, Problem, Unreachable } from './api.js';
 import { Applications } from './applications.js';
@@ -24,7 +25,7 @@ import { PropertiesPage } from './properties.js';
 import { Proposals } from './proposals.js';
 import { Review } from './review.js';
 import { Rollbacks } from './rollbacks.js';
-import { secrecy } from './secrets.js';
+import { secrecy } from './secrecy.js';
 import { Session } from './session.js';
 import { Setup } from './setup.js';
 import { language, t } from './texts.js';
@@ -423,7 +424,9 @@ export class App {
             <h1>${t('title')}</h1>
             ${environment ? badge(environment) : nothing}
             <nav aria-label=${t('title')}>
-                ${pages.map(
+                ${repeat(
+                    pages,
+                    ([name]) => name,
                     ([name, page]) =>
                         html`<a href=${address([name])} aria-current=${page === current ? 'page' : 'false'}
                             >${t(`page.${name}`)}${page === this.proposals && proposed

@@ -3,7 +3,7 @@ import { missingChecks, sideEffects } from './effects.js';
 import { Part } from './part.js';
 import { dateTime } from './parts.js';
 import { mustBeSecret, violations } from './problems.js';
-import { secrecy } from './secrets.js';
+import { secrecy } from './secrecy.js';
 import { t } from './texts.js';
 import { ownName } from './uses.js';
 import { make } from './writes.js';

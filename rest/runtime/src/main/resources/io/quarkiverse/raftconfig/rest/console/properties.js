@@ -390,7 +390,9 @@ export class PropertiesPage extends Part {
                 ? t('from', { source: sourceName(other.source ?? '') })
                 : t('deployedIs', { value: asText(other) });
         const isShared = choice.ownPrefix && (draft || stored.revision > 0);
-        const profile = draft || !other ? profiled(displayed.name)[0].slice(0, -1) || (isShared ? t('shared') : '') : '';
+        const [prefix] = profiled(displayed.name);
+        const owner = prefix && prefix === choice.ownPrefix ? t('own') : prefix.slice(0, -1) || (isShared ? t('shared') : '');
+        const profile = draft || !other ? owner : '';
         const text = displayed.masked
             ? t('hidden')
             : (displayed.value ?? missing).slice(0, TEXT_MAX) + unit(properties.declarations(name), displayed.value);

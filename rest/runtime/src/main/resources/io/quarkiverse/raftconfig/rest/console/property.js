@@ -11,7 +11,7 @@ import { profiled } from './names.js';
 import { Part } from './part.js';
 import { afterPause, author, changeList, problem, reason, time, triedMark, value, whyField } from './parts.js';
 import { STORE } from './properties-model.js';
-import { secretField } from './secrets.js';
+import { secretField } from './secrecy.js';
 import { sharedNote } from './shared.js';
 import { t } from './texts.js';
 import { applied, ownName, place, readUses, sourceName, usedOn } from './uses.js';
@@ -145,7 +145,7 @@ export class PropertyView extends Part {
         const isEnding = properties.planned.get(name)?.kind === 'END';
         const meant = property.revision > 0 ? properties.unused.get(name)?.didYouMean : undefined;
         return html`${this.#applied(name, shown)}
-        ${meant ? html`<p class="conflict">${visible(t('didYouMean', { name: meant }))}</p>` : nothing}
+        ${meant ? html`<p class="conflict">${visible(t('didYouMean', { name: profiled(meant)[1] }))}</p>` : nothing}
         ${failures.render(failures.of(name))} ${this.#variants(shown)}
         ${property.revision === 0
             ? html`<p class="muted">${t(shown.stored.revision === 0 && !choice.isShared ? 'notSetHint' : 'notSetFor')}</p>`

@@ -167,6 +167,8 @@ export class Proposals extends Part {
     async #approve(proposal, isChanged = false) {
         const { api } = this.app;
         const path = `proposals/${proposal.revision}/approval`;
+        // An application that is retired has stopped, so it can't check anything.
+        const query = { unchecked: proposal.retires ? 'accept' : undefined };
         // If the dry run fails, the approval itself reports why.
         const preview = await api.ask('POST', path, { query: { dryRun: true } }).catch(() => ({}));
         this.app.review.open({
@@ -174,13 +176,13 @@ export class Proposals extends Part {
             action: t('approve'),
             note: html`${isChanged ? html`<p class="conflict" role="alert">${t('proposalChanged')}</p>` : nothing}
             ${proposal.comment ? html`<p><q>${visible(proposal.comment)}</q></p>` : nothing} ${schedule(proposal)}
-            ${warnings(preview)}`,
+            ${proposal.retires ? nothing : warnings(preview)}`,
             changes: this.#changes(proposal),
             isTried: proposal.trial !== null,
             needsReason: false,
             apply: async (_, { trial }) => {
                 try {
-                    const done = await (trial ? followTrial(api, 'POST', path, {}, trial) : api.ask('POST', path));
+                    const done = await (trial ? followTrial(api, 'POST', path, {}, trial) : api.ask('POST', path, { query }));
                     this.app.say(t('saved', { revision: done.revision }));
                     await this.read();
                 } catch (failure) {

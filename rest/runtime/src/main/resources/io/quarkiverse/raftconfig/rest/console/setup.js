@@ -71,7 +71,7 @@ export class Setup extends Part {
                 () => this.app.say(t('notCopied')),
             );
         // Browsers have the clipboard only for https and localhost.
-        return html`<pre class="settings" translate="no">${text}</pre>
+        return html`<pre class="settings" translate="no" tabindex="0">${text}</pre>
             <p class="conflict">${t('tokenOnce')}</p>
             ${navigator.clipboard ? html`<p class="actions"><button @click=${copy}>${t('copy')}</button></p>` : nothing}`;
     }
