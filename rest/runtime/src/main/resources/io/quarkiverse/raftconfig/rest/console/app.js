@@ -331,6 +331,7 @@ export class App {
         this.review.open({
             title: t('reviewDrafts', { n: names.length }),
             action: t('saveAll', { n: names.length }),
+            note: this.frame.warning(reviewed),
             get changes() {
                 return left().map((draft) => changeOf(draft, properties));
             },

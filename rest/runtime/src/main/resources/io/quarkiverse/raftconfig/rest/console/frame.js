@@ -70,6 +70,16 @@ export class Frame extends Part {
         return outside.length ? t('outsideFrame', { names: some([...owners]) }) : '';
     }
 
+    /**
+     * Unsaved changes and proposals may come from other frames.
+     *
+     * @param {{ name: string }[]} changes
+     */
+    warning(changes) {
+        const text = this.objection(changes);
+        return text ? html`<p class="conflict">${visible(text)}</p>` : nothing;
+    }
+
     /** The only application of a user who has no other rights. */
     get #only() {
         const { applications, session } = this.app;

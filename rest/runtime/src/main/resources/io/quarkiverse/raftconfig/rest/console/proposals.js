@@ -176,7 +176,7 @@ export class Proposals extends Part {
             action: t('approve'),
             note: html`${isChanged ? html`<p class="conflict" role="alert">${t('proposalChanged')}</p>` : nothing}
             ${proposal.comment ? html`<p><q>${visible(proposal.comment)}</q></p>` : nothing} ${schedule(proposal)}
-            ${proposal.retires ? nothing : warnings(preview)}`,
+            ${this.app.frame.warning(proposal.changes)} ${proposal.retires ? nothing : warnings(preview)}`,
             changes: this.#changes(proposal),
             isTried: proposal.trial !== null,
             needsReason: false,
