@@ -74,6 +74,17 @@ class ConsoleFramesIT {
     }
 
     @Test
+    void anUnsavedChangeOfAnotherFrameIsPointedOut() {
+        Visitor alice = STORE.visitor("alice").open("#/shared/properties/pricing.currency");
+        alice.value().fill("USD");
+
+        alice.choose("orders");
+        alice.button("Review and save").click();
+
+        assertThat(alice.dialog()).containsText("This would also change properties of: Shared values.");
+    }
+
+    @Test
     void aRollbackLeavesOtherApplicationsAloneAndIsMarked() {
         // given changes of two applications, and a shared one
         long good = STORE.put("bob", "%orders.shop.banner?comment=Good banner", "Good").path("revision").asLong();
@@ -130,8 +141,9 @@ class ConsoleFramesIT {
 
     @Test
     void aTeamLandsInItsApplicationAndSeesWhatItUses() {
-        // given an own value, and one of another team
+        // given own and shared values, and one of another team
         STORE.put("bob", "%orders.shop.discount-percent?comment=Winter sale", "15");
+        STORE.put("alice", "shop.payment", "CARD");
         STORE.put("bob", "%orders.shop.gift-wrapp?unknown=accept", "true");
         STORE.put("bob", "%billing.shop.banner", "Pay now");
 
@@ -150,6 +162,9 @@ class ConsoleFramesIT {
         tina.sees("orders uses Welcome");
         tina.line("currency").click();
         tina.sees("orders uses CHF");
+        tina.line("discount-percent").click();
+        tina.sees("orders uses 15");
+        tina.page().locator(".tree").evaluate("tree => tree.scrollTo(0, tree.scrollHeight)");
         tina.pictures("team");
         tina.select("shop.gift-wrapp");
         tina.sees("Did you mean shop.gift-wrap?");

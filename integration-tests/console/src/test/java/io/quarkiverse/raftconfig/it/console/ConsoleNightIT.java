@@ -305,6 +305,7 @@ class ConsoleNightIT {
 
             // when somebody proposes to undo it
             bob.go("History");
+            bob.choose("All applications");
             bob.find(".timeline > li", "Half repaired").getByText("Undo").click();
             bob.dialogButton("Propose").click();
 

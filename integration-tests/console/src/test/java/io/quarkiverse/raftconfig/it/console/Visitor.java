@@ -151,7 +151,8 @@ final class Visitor {
     }
 
     void sees(String text) {
-        assertThat(page.getByText(text).first()).isVisible();
+        // The list of applications has their names too, but shows only one.
+        assertThat(page.getByText(text).and(page.locator(":not(#application option)")).first()).isVisible();
     }
 
     void doesNotSee(String text) {
