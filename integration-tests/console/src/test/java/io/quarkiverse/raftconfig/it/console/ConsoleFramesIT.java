@@ -114,7 +114,8 @@ class ConsoleFramesIT {
     void theSharedValuesChangeNoApplication() {
         // given a revision with a shared and an own value
         STORE.put("bob", "shop.banner?comment=First banner", "First");
-        STORE.request("bob", "PATCH", "properties?comment=Both", "{\"shop.banner\": \"Second\", \"%orders.shop.gift-wrap\": \"true\"}",
+        STORE.request("bob", "PATCH", "properties?comment=Both",
+                "{\"shop.banner\": \"Second\", \"%orders.shop.gift-wrap\": \"true\"}",
                 "application/merge-patch+json");
         Visitor alice = STORE.visitor("alice").open("#/shared/history");
 
@@ -136,7 +137,8 @@ class ConsoleFramesIT {
         alice.find(".timeline > li", "Both").getByText("Undo this change").click();
         alice.dialogButton("Undo").click();
         alice.sees("Saved as revision");
-        Assertions.assertThat(STORE.values()).containsEntry("shop.banner", "First").containsEntry("%orders.shop.gift-wrap", "true");
+        Assertions.assertThat(STORE.values()).containsEntry("shop.banner", "First").containsEntry("%orders.shop.gift-wrap",
+                "true");
     }
 
     @Test

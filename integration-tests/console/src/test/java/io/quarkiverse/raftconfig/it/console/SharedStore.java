@@ -95,7 +95,8 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
 
     /** @param settings as the console shows them, one in each line */
     Replica followerWith(String settings, String id) {
-        return follower(id, settings.lines().map(line -> line.split("=", 2)).collect(Collectors.toMap(it -> it[0], it -> it[1])));
+        return follower(id,
+                settings.lines().map(line -> line.split("=", 2)).collect(Collectors.toMap(it -> it[0], it -> it[1])));
     }
 
     private Replica follower(String id, Map<String, String> settings) {
