@@ -91,8 +91,9 @@ function described({ failed, property }, build, plain, app) {
         return visible(t('use.old', { places: keptBy.map(place).join(', ') }));
     }
     const [profile] = profiled(name);
-    return html`${t('use.value')} ${value(property.value, property.masked)}
-        <span class="muted">${profile ? t('storedFor', { profile: profile.slice(0, -1) }) : t('storedForAll')}</span>`;
+    const shared = profile ? t('storedFor', { profile: profile.slice(0, -1) }) : t('storedForAll');
+    const origin = profile && profile === app.choice.ownPrefix ? t(property.masked ? 'ownSecret' : 'ownValue') : shared;
+    return html`${t('use.value')} ${value(property.value, property.masked)} <span class="muted">${origin}</span>`;
 }
 
 /**

@@ -5,7 +5,7 @@ import { sides } from './difference.js';
 import { coversAll, isOpen } from './names.js';
 import { Part } from './part.js';
 import { afterPause, author, changeList, day, links, person, planList, time, triedMark, value } from './parts.js';
-import { rollbackOf } from './rollbacks.js';
+import { rollbackMark, rollbackOf } from './rollbacks.js';
 import { t } from './texts.js';
 import { visible } from './visible.js';
 
@@ -339,8 +339,7 @@ export class History extends Part {
         const comment = plans?.some((it) => it.reason) ? null : (rollback ?? made).comment;
         return html`<li class=${rollback ? 'rollback' : ''}>
             <p class="head">
-                <b>${author(made)}</b> ${time(made.at)} ${triedMark(this.#tried.has(revision))}
-                ${rollback ? html`<span class="changed">${t('rolledBack', { revision: rollback.toRevision })}</span>` : nothing}
+                <b>${author(made)}</b> ${time(made.at)} ${triedMark(this.#tried.has(revision))} ${rollbackMark(rollback)}
                 <span class="muted">${t('revision', { revision })}</span>
             </p>
             ${comment ? html`<p><q>${visible(comment)}</q></p>` : nothing}

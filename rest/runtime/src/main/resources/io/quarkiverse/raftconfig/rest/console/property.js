@@ -11,6 +11,7 @@ import { profiled } from './names.js';
 import { Part } from './part.js';
 import { afterPause, author, changeList, problem, reason, time, triedMark, value, whyField } from './parts.js';
 import { STORE } from './properties-model.js';
+import { rollbackMark, rollbackOf } from './rollbacks.js';
 import { secretField } from './secrecy.js';
 import { sharedNote } from './shared.js';
 import { t } from './texts.js';
@@ -375,13 +376,22 @@ export class PropertyView extends Part {
                       ${this.#history.map(
                           (made) =>
                               html`<li>
-                                  <p><b>${author(made)}</b> ${time(made.at)}${reason(made.comment)} ${triedMark(made.tried)}</p>
+                                  ${headline(made)}
                                   ${changeList([{ ...made, name, ends: this.app.properties.endOf(name, made.revision) }])}
                                   ${mayWrite ? action(made) : nothing}
                               </li>`,
                       )}
                   </ol>`;
     }
+}
+
+/** @param {any} made a revision in the history of a property */
+function headline(made) {
+    const rollback = rollbackOf(made.comment);
+    return html`<p>
+        <b>${author(made)}</b> ${time(made.at)}${reason((rollback ?? made).comment)} ${triedMark(made.tried)}
+        ${rollbackMark(rollback)}
+    </p>`;
 }
 
 /** @param {import('./properties-model.js').Property} property */

@@ -26,6 +26,11 @@ export function rollbackOf(comment) {
     return revision ? { toRevision: Number(revision), comment: why ? before + why : before.slice(0, -2) } : undefined;
 }
 
+/** @param {ReturnType<typeof rollbackOf>} rollback */
+export function rollbackMark(rollback) {
+    return rollback ? html`<span class="changed">${t('rolledBack', { revision: rollback.toRevision })}</span>` : nothing;
+}
+
 /** The dialogs that undo a revision, or go back to one. Each begins with a dry run, and says what will happen. */
 export class Rollbacks extends Part {
     /**
@@ -123,6 +128,7 @@ export class Rollbacks extends Part {
                     const body = { ...target, comment: why && `${MARK}${target.toRevision}: ${why}` };
                     const current = { 'If-Match': await this.app.renewed(seen) };
                     await this.app.done(await api.write('POST', 'rollbacks', { query, body, headers: current }));
+                    this.app.plans.read().catch(() => {}); // They are read again soon.
                 },
             });
         } catch (failure) {

@@ -7,9 +7,11 @@ import { t } from './texts.js';
  * @param {import('./app.js').App} app
  * @param {import('./properties-model.js').Property} property
  */
-export function secretField({ choice, drafts }, { name, masked, revision }) {
+export function secretField({ choice, drafts, properties }, { name, masked, revision }) {
     const isSecret = drafts.secrets.has(name);
-    if (!choice.isShared || (masked && !isSecret) || drafts.all.get(name)?.value === null) {
+    // A log level or a switch has only a few possible values.
+    const isChoice = properties.declarations(name).some(({ values }) => values);
+    if (!choice.isShared || isChoice || (masked && !isSecret) || drafts.all.get(name)?.value === null) {
         return nothing;
     }
     const changed = (/** @type {any} */ event) => drafts.markSecret(name, event.target.checked);
