@@ -156,7 +156,7 @@ class ConsoleFramesIT {
         assertThat(tina.page()).hasURL(Pattern.compile("#/applications/orders/properties$"));
         assertThat(tina.page().locator("#application option")).hasText(new String[] { "Shared values", "orders" });
         assertThat(tina.line("currency")).containsText(Pattern.compile("CHF\\s+shared"));
-        assertThat(tina.line("banner")).containsText(Pattern.compile("Welcome\\s+from .*application.properties"));
+        assertThat(tina.line("banner")).containsText(Pattern.compile("Welcome\\s+from application.properties"));
         assertThat(tina.line("zone")).containsText(Pattern.compile("UTC\\s+from the default"));
         assertThat(tina.line("thanks")).containsText(Pattern.compile("hidden\\s+from an environment variable"));
         assertThat(tina.line("gift-wrapp")).containsText("typo?");

@@ -242,7 +242,7 @@ export function sourceName(source) {
         // Quarkus records the configuration files during the build. A native executable has only this copy.
         return t('source.build');
     }
-    return /([^/\\]+)\]$/.exec(source)?.[1] ?? source;
+    return /([^/\\=]+)\]$/.exec(source)?.[1] ?? source;
 }
 
 /**
