@@ -72,6 +72,7 @@
                     <systemPropertyVariables>
                         <keycloak.app>${project.build.directory}/quarkus-app/quarkus-run.jar</keycloak.app>
                         <keycloak.store>${project.basedir}/../../store/target/quarkus-app/quarkus-run.jar</keycloak.store>
+                        <keycloak.service>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</keycloak.service>
                         <keycloak.home>${project.build.directory}/keycloak-${keycloak.version}</keycloak.home>
                     </systemPropertyVariables>
                 </configuration>

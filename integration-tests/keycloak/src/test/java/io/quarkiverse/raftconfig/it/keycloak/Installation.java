@@ -3,21 +3,18 @@ package io.quarkiverse.raftconfig.it.keycloak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.awaitility.Awaitility;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Playwright;
 
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -29,19 +26,11 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
  * this machine, and a token expires sooner.
  */
 final class Installation implements AutoCloseable {
-    /** Keycloak builds itself at its first start. */
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
     private static final Path DIRECTORY = Path.of("target/installation").toAbsolutePath();
-    private static final Map<String, String> SECRETS = Map.of(
-            "SHOP_CLIENT_SECRET", "secret-of-the-client-shop-in-keycloak",
-            "SHOP_COOKIE_SECRET", "secret-for-the-cookies-of-all-replicas",
-            "SCRIPTS_CLIENT_SECRET", "secret-of-scripts",
-            "ALICE_PASSWORD", "of alice",
-            "SAM_PASSWORD", "of sam");
 
-    private final List<Integer> ports = Ports.free(9);
-    private final String keycloak = "http://127.0.0.1:" + ports.get(0);
-    private final String shop = "https://localhost:" + ports.get(1);
+    private final List<Integer> ports = Ports.free(7);
+    private final String shop = "https://localhost:" + ports.get(0);
+    private final Keycloak keycloak;
     private final List<Process> processes = new ArrayList<>();
     private final Cluster cluster;
 
@@ -49,16 +38,16 @@ final class Installation implements AutoCloseable {
         String nginx = program("nginx").toString();
         program("openssl");
         program("jq");
-        Files.createDirectories(DIRECTORY);
+        keycloak = new Keycloak(DIRECTORY, shop);
         cluster = Cluster.of(Path.of(System.getProperty("keycloak.app")), DIRECTORY.resolve("replicas"), Cluster.SMALL_JVM,
-                ports.subList(2, 5), ports.subList(5, 8),
-                Map.of("KEYCLOAK_URL", keycloak, "NGINX_ADDRESS", "127.0.0.1",
-                        "SHOP_CLIENT_SECRET", SECRETS.get("SHOP_CLIENT_SECRET"),
-                        "SHOP_COOKIE_SECRET", SECRETS.get("SHOP_COOKIE_SECRET")));
+                ports.subList(1, 4), ports.subList(4, 7),
+                Map.of("KEYCLOAK_URL", keycloak.address(), "NGINX_ADDRESS", "127.0.0.1",
+                        "SHOP_CLIENT_SECRET", Keycloak.SECRETS.get("SHOP_CLIENT_SECRET"),
+                        "SHOP_COOKIE_SECRET", Keycloak.SECRETS.get("SHOP_COOKIE_SECRET")));
         try {
-            startKeycloak();
+            keycloak.awaitReady();
             cluster.replicas().forEach(Replica::start);
-            cluster.replicas().forEach(it -> it.awaitReady(START_TIMEOUT));
+            cluster.replicas().forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
             startNginx(nginx);
         } catch (IOException | RuntimeException | Error e) {
             close();
@@ -74,27 +63,18 @@ final class Installation implements AutoCloseable {
                 () -> new IllegalStateException("Install " + names[0] + " (Debian: apt install " + names[0] + ")"));
     }
 
-    private void startKeycloak() throws IOException {
-        Path home = Path.of(System.getProperty("keycloak.home"));
-        Path realm = home.resolve("data/import/realm.json");
-        Files.createDirectories(realm.getParent());
-        Files.writeString(realm, here(KeycloakPage.realm())
-                .replace("\"redirectUris\": [", "\"redirectUris\": [\"http://127.0.0.1:" + ports.get(8) + "/*\", ")
-                .replaceFirst("\\{", "{ \"accessTokenLifespan\": 10,"));
-        start("keycloak", Path.of("/bin/sh").toString(), home.resolve("bin/kc.sh").toString(), "start-dev", "--import-realm",
-                "--db=dev-mem", "--http-host=127.0.0.1", "--http-port=" + ports.get(0));
-        URI uri = URI.create(keycloak + "/realms/shop/.well-known/openid-configuration");
-        Awaitility.await().atMost(START_TIMEOUT).ignoreExceptions().until(() -> HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding()).statusCode() == 200);
+    static Browser chromium(Playwright playwright) {
+        return playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(program("chromium", "google-chrome"))
+                .setArgs(List.of("--disable-background-networking", "--disable-component-update", "--disable-sync")));
     }
 
     private void startNginx(String nginx) throws IOException {
         assertThat(run("openssl req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=localhost "
                 + "-addext subjectAltName=DNS:localhost -keyout shop.key -out shop.crt")).isNotNull();
-        String site = here(KeycloakPage.block("nginx", "nginx")).replace("listen 443", "listen 127.0.0.1:" + ports.get(1))
+        String site = here(KeycloakPage.block("nginx", "nginx")).replace("listen 443", "listen 127.0.0.1:" + ports.get(0))
                 .replace("/etc/nginx/", DIRECTORY + "/");
         for (int i = 0; i < 3; i++) {
-            site = site.replace("10.0.0.1" + (i + 1) + ":8080", "127.0.0.1:" + ports.get(2 + i));
+            site = site.replace("10.0.0.1" + (i + 1) + ":8080", "127.0.0.1:" + ports.get(1 + i));
         }
         String temporary = Stream.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
                 .map(it -> it + "_temp_path " + it + ";\n").reduce("", String::concat);
@@ -106,26 +86,14 @@ final class Installation implements AutoCloseable {
     private void start(String name, String... command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(DIRECTORY.resolve(name + ".log").toFile());
-        builder.environment().putAll(SECRETS);
-        builder.environment().put("JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1");
         processes.add(Orphans.watch(builder.start()));
-    }
-
-    /** The module {@code store} with this Keycloak, as {@code docs/store.md} has it. It is not started yet. */
-    Replica store(Path directory) {
-        Replica store = new Replica("store", ports.get(8), directory, Path.of(System.getProperty("keycloak.store")),
-                Cluster.SMALL_JVM,
-                SECRETS);
-        store.set("quarkus.raft-config.followers.port", "");
-        store.writeFile("config/application.properties", here(KeycloakPage.block("store.md", "OpenID Connect", "properties")));
-        return store;
     }
 
     /** Runs commands of the page, and returns what they print. */
     String run(String commands) throws IOException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-ec", here(commands)).directory(DIRECTORY.toFile())
                 .redirectError(DIRECTORY.resolve("commands.log").toFile());
-        builder.environment().putAll(SECRETS);
+        builder.environment().putAll(Keycloak.SECRETS);
         // For curl, in place of an authority that everybody trusts.
         builder.environment().put("CURL_CA_BUNDLE", DIRECTORY.resolve("shop.crt").toString());
         Process process = Orphans.watch(builder.start());
@@ -135,7 +103,7 @@ final class Installation implements AutoCloseable {
     }
 
     private String here(String text) {
-        return text.replace("https://shop.example.com", shop).replace("https://keycloak.example.com", keycloak);
+        return text.replace("https://shop.example.com", shop).replace("https://keycloak.example.com", keycloak.address());
     }
 
     /** The address of the application, as users know it. */
@@ -143,7 +111,7 @@ final class Installation implements AutoCloseable {
         return shop;
     }
 
-    String keycloak() {
+    Keycloak keycloak() {
         return keycloak;
     }
 
@@ -159,6 +127,7 @@ final class Installation implements AutoCloseable {
             process.destroy();
         }
         cluster.close();
+        keycloak.close();
         processes.forEach(it -> it.onExit().join());
     }
 }

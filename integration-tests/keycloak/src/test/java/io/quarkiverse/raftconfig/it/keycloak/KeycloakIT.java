@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.LocatorAssertions;
@@ -46,11 +44,9 @@ class KeycloakIT {
 
     @BeforeAll
     static void install() throws IOException {
-        Path chromium = Installation.program("chromium", "google-chrome");
-        installation = new Installation();
         playwright = Playwright.create();
-        browser = playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium)
-                .setArgs(List.of("--disable-background-networking", "--disable-component-update", "--disable-sync")));
+        browser = Installation.chromium(playwright);
+        installation = new Installation();
     }
 
     @AfterAll
@@ -184,7 +180,7 @@ class KeycloakIT {
 
     @Test
     void theReadyMadeStoreGetsItsProviderAtRunTime(@TempDir Path directory) throws IOException {
-        try (Replica store = installation.store(directory)) {
+        try (Replica store = installation.keycloak().store(directory)) {
             // given a store without passwords
             store.start();
             store.awaitReady(Cluster.START_TIMEOUT);
@@ -203,7 +199,7 @@ class KeycloakIT {
             store.awaitReady(Cluster.START_TIMEOUT);
             assertThat(installation.run("curl -sSf -u admin:of-admin " + store.uri() + PROPERTIES + DISCOUNT))
                     .contains("alice");
-            assertThat(store.get("/raft-config/").header("Location")).startsWith(installation.keycloak());
+            assertThat(store.get("/raft-config/").header("Location")).startsWith(installation.keycloak().address());
         }
     }
 
