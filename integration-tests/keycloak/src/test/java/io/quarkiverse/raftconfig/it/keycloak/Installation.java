@@ -64,8 +64,9 @@ final class Installation implements AutoCloseable {
     }
 
     static Browser chromium(Playwright playwright) {
-        return playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(program("chromium", "google-chrome"))
-                .setArgs(List.of("--disable-background-networking", "--disable-component-update", "--disable-sync")));
+        return playwright.chromium()
+                .launch(new BrowserType.LaunchOptions().setExecutablePath(program("chromium", "google-chrome"))
+                        .setArgs(List.of("--disable-background-networking", "--disable-component-update", "--disable-sync")));
     }
 
     private void startNginx(String nginx) throws IOException {
