@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.ElementHandle;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.LocatorAssertions;
@@ -132,10 +133,11 @@ class KeycloakIT {
     void logOutAfterTheEndOfTheSessionLeadsToTheLogin() {
         // given a user whose session has ended
         logIn("alice");
+        ElementHandle link = page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Log out")).elementHandle();
         context.clearCookies();
 
-        // when she logs out, then the page explains it
-        page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Log out")).click();
+        // when she logs out, then the page explains it. A request in the background may notice it first, and remove the link.
+        link.dispatchEvent("click");
         sees("Your login has expired");
     }
 
@@ -189,6 +191,7 @@ class KeycloakIT {
             installation
                     .run(KeycloakPage.block("Scripts", "shell").replace("https://shop.example.com", store.uri().toString()));
             logIn(store.uri().toString(), "alice");
+            page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Properties").setExact(true)).click();
             change(DISCOUNT, "15");
             sees("Changed by alice");
 
