@@ -93,8 +93,8 @@ final class Team implements AutoCloseable {
 
     /** All text of the page, also what is hidden. */
     String text() {
-        return (String) page.locator("main")
-                .evaluate("main => [...main.getRootNode().children].map(it => it.textContent).join()");
+        return String.valueOf(page.locator("main")
+                .evaluate("main => [...main.getRootNode().children].map(it => it.textContent).join()"));
     }
 
     /** Calls the HTTP API with the session of the user. */

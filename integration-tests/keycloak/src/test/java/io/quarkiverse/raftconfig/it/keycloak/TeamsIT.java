@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,13 +53,16 @@ class TeamsIT {
     private final Queue<String> bankCalls = new ConcurrentLinkedQueue<>();
     private Path directory;
     private HttpServer bank;
+    private Keycloak keycloak;
     private Replica store;
 
-    /** The services call it at a secret address. */
     @BeforeEach
-    void startBank() throws IOException {
+    void startKeycloakAndBank() throws IOException {
         directory = Files.createTempDirectory(Path.of("target"), "teams-").toAbsolutePath();
-        bank = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        keycloak = new Keycloak(directory, "https://localhost");
+        store = keycloak.store(directory.resolve("store"));
+        // The services call the bank at a secret address.
+        bank = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         bank.createContext("/", exchange -> {
             bankCalls.add(exchange.getRequestURI().getPath());
             exchange.sendResponseHeaders(200, -1);
@@ -68,7 +72,9 @@ class TeamsIT {
     }
 
     @AfterEach
-    void stopBank() {
+    void stopAll() {
+        store.close();
+        keycloak.close();
         bank.stop(0);
     }
 
@@ -77,13 +83,11 @@ class TeamsIT {
         PlaywrightAssertions.setDefaultAssertionTimeout(Team.PATIENCE_MILLIS);
         try (Playwright playwright = Playwright.create();
                 Browser browser = Installation.chromium(playwright);
-                Keycloak keycloak = new Keycloak(directory, "https://localhost");
-                Replica member = keycloak.store(directory.resolve("store"));
-                Team billing = new Team("billing", "berta", browser, member, directory);
-                Team shipping = new Team("shipping", "stefan", browser, member, directory)) {
+                Team billing = new Team("billing", "berta", browser, store, directory);
+                Team shipping = new Team("shipping", "stefan", browser, store, directory)) {
             // given a store that runs before Keycloak knows any team
             keycloak.awaitReady();
-            install(member);
+            install();
             keycloak.addUser(billing.user, "team-billing");
             keycloak.addUser(shipping.user, "team-shipping");
 
@@ -104,8 +108,7 @@ class TeamsIT {
         }
     }
 
-    private void install(Replica member) {
-        store = member;
+    private void install() {
         store.set(SETTING + "rights.applications.own", "team-{application}");
         store.set(SETTING + "followers.host", "127.0.0.1");
         store.set(SETTING + "followers.port", follow.substring(follow.indexOf(':') + 1));
@@ -132,7 +135,7 @@ class TeamsIT {
         team.sees("Waiting for the first instance");
         team.pictures("1-new");
         team.button("Create token").click();
-        String settings = team.page.locator(".settings").textContent();
+        String settings = String.valueOf(team.page.locator(".settings").textContent());
         assertThat(settings.lines()).hasSize(2).contains(SETTING + "follow=" + follow);
 
         team.service.writeFile("config/application.properties", settings);
