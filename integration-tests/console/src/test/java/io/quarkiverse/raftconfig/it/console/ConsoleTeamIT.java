@@ -71,7 +71,7 @@ class ConsoleTeamIT {
         tina.sees("orders was retired.");
         Assertions.assertThat(STORE.values().keySet()).noneMatch(name -> name.startsWith("%orders."));
         tina.button("Retire orders…").click();
-        tina.sees("The store has nothing of orders.");
+        tina.sees("Nothing is stored for orders.");
     }
 
     @Test

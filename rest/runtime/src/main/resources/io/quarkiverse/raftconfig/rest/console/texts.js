@@ -88,7 +88,7 @@ export const texts = {
         deployedUnknown: 'deployed value not known',
         deployedIs: 'deployed: {value}',
         noOwnValue: 'no own value',
-        withoutShared: 'If not, it uses',
+        withoutShared: 'Without a shared value, it uses',
         entries: { one: '{n} entry', other: '{n} entries' },
         typoMark: 'typo?',
         unusedMark: 'not read',
@@ -475,8 +475,8 @@ export const texts = {
         overwrite: 'Overwrite what others have changed',
         'import.prefix': 'Only names below (optional)',
         'import.profile': 'Profile, if not prod (optional)',
-        'importInto.own': 'The values in the file become own properties of {application}. No other application changes.',
-        'importInto.shared': 'The values in the file become shared values. Every application that reads them changes.',
+        'importInto.own': 'The values in the file become own properties of {application}. No other application is affected.',
+        'importInto.shared': 'The values in the file become shared values. They affect all applications that read them.',
         'importInto.all':
             'Names without a profile become shared values, for all applications. For the file of one application, choose it above first.',
         'export.own': 'The file has only the own properties of {application}.',
@@ -551,7 +551,7 @@ export const texts = {
         ofEarlierSecret: 'This token was made with an earlier peer.secret. Replace it.',
         withdrawTokenTitle: 'Withdraw the token {id}?',
         withdrawTokenHint:
-            'Instances with this token keep their values, but get no more changes. New ones don’t start. This can’t be undone.',
+            'Instances with this token keep their values, but get no more changes. New ones can’t start. This can’t be undone.',
         tokenWithdrawn: 'The token was withdrawn.',
         retire: 'Retire',
         retireHint: 'Removes the properties, secrets, plans, proposals and tokens of this application.',
@@ -566,7 +566,7 @@ export const texts = {
         historyRemains: 'The history remains, with all earlier values.',
         tokensStayWithdrawn: 'A rollback does not bring tokens back.',
         retired: '{application} was retired.',
-        nothingToRetire: 'The store has nothing of {application}.',
+        nothingToRetire: 'Nothing is stored for {application}.',
 
         logIn: 'Log in',
         logOut: 'Log out',
