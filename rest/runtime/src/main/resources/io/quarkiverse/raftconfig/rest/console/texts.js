@@ -174,7 +174,7 @@ export const texts = {
             'The property will be removed. Then a shared value applies, if there is one, or the deployed value.',
         secret: 'Secret',
         secretHint:
-            'It is stored encrypted, and the console never shows it again. It stays secret until the property is removed.',
+            'It is stored encrypted, and never shown again. It stays secret until it is removed, or rolled back to clear text.',
         clearInHistory: 'Earlier values stay readable in the history.',
         secretsAlone: 'New secrets can’t be saved together with other values. Save each secret on its own page first.',
         readOnly: 'You may read this property, but not change it.',
@@ -664,7 +664,7 @@ export const texts = {
         deployedUnknown: 'ausgelieferter Wert unbekannt',
         deployedIs: 'ausgeliefert: {value}',
         noOwnValue: 'kein eigener Wert',
-        withoutShared: 'Falls nicht, gilt',
+        withoutShared: 'Ohne gemeinsamen Wert gilt',
         entries: { one: '{n} Eintrag', other: '{n} Einträge' },
         typoMark: 'Tippfehler?',
         unusedMark: 'nicht gelesen',
@@ -750,7 +750,7 @@ export const texts = {
             'Der Wert wird entfernt. Dann gilt ein gemeinsamer Wert, falls es einen gibt, sonst der ausgelieferte.',
         secret: 'Geheim',
         secretHint:
-            'Der Wert wird verschlüsselt gespeichert, und die Konsole zeigt ihn nie wieder. Er bleibt geheim, bis er entfernt wird.',
+            'Der Wert wird verschlüsselt und nie wieder gezeigt. Er bleibt geheim, bis er entfernt oder auf Klartext zurückgesetzt wird.',
         clearInHistory: 'Frühere Werte bleiben im Verlauf lesbar.',
         secretsAlone:
             'Neue geheime Werte lassen sich nicht zusammen mit anderen speichern. Speichere sie zuerst auf ihrer eigenen Seite.',
