@@ -20,7 +20,7 @@ class ConsoleTeamIT {
         Visitor tina = STORE.visitor("tina").open("");
         tina.sees("Waiting for the first instance");
         tina.button("Create token").click();
-        String settings = tina.page().locator(".settings").textContent();
+        String settings = tina.page().locator(".settings").innerText();
         tina.sees("It can’t read shared secrets.");
         Replica orders = STORE.followerWith(settings, "orders-1");
         orders.start();
