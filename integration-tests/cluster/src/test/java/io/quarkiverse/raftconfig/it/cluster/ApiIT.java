@@ -100,7 +100,8 @@ class ApiIT {
         is(200, client.ask().delete("/applications/orders"));
         problem(404, "not-found", client.ask().delete("/applications/orders"));
         problem(409, "conflict", client.ask().delete("/applications/shop"));
-        problem(409, "conflict", client.send(Map.of("value", "1")).queryParam("secret", true).put("/properties/pin"));
+        is(201, client.send(Map.of("value", "1")).queryParam("secret", true).put("/properties/pin"));
+        is(200, client.ask().delete("/properties/pin"));
     }
 
     private static void backUpAndRestore(Client client) {
