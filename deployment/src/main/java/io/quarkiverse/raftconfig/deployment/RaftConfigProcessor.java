@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.jboss.jandex.AnnotationTransformation;
 import org.jboss.jandex.DotName;
@@ -33,6 +34,7 @@ import io.quarkus.arc.deployment.UnremovableBeanBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.DotNames;
 import io.quarkus.arc.runtime.ConfigStaticInitValues;
+import io.quarkus.bootstrap.classloading.QuarkusClassLoader;
 import io.quarkus.deployment.Capabilities;
 import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.IsProduction;
@@ -194,15 +196,18 @@ public final class RaftConfigProcessor {
     /** By their names: these classes can't be loaded without their extension. */
     @BuildStep
     void extensionStarts(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
-        Map.of(Capability.SCHEDULER, "SchedulerStart", Capability.SMALLRYE_FAULT_TOLERANCE, "FaultToleranceStart",
-                Capability.AGROAL, "AgroalStart").forEach((capability, type) -> {
-                    if (capabilities.isPresent(capability)) {
-                        beans.produce(
-                                AdditionalBeanBuildItem.builder()
-                                        .addBeanClass("io.quarkiverse.raftconfig.runtime.platform." + type)
-                                        .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
-                    }
-                });
+        Stream<String> byCapability = Map.of(Capability.SCHEDULER, "SchedulerStart", Capability.SMALLRYE_FAULT_TOLERANCE,
+                "FaultToleranceStart", Capability.AGROAL, "AgroalStart").entrySet().stream()
+                .filter(it -> capabilities.isPresent(it.getKey())).map(Map.Entry::getValue);
+        Stream<String> byClass = Map.of("io.vertx.sqlclient.SqlConnectOptions", "ReactivePoolsStart",
+                "org.apache.kafka.common.utils.Utils", "KafkaStart", "com.mongodb.ConnectionString", "MongoStart",
+                "io.smallrye.stork.utils.StorkAddressUtils", "StorkStart").entrySet().stream()
+                .filter(it -> QuarkusClassLoader.isClassPresentAtRuntime(it.getKey()))
+                .map(Map.Entry::getValue);
+        Stream.concat(byCapability, byClass).sorted()
+                .forEach(type -> beans.produce(AdditionalBeanBuildItem.builder()
+                        .addBeanClass("io.quarkiverse.raftconfig.runtime.platform." + type)
+                        .setDefaultScope(DotNames.SINGLETON).setUnremovable().build()));
     }
 
     /** Without the health extension, these items have no effect. */

@@ -122,7 +122,7 @@ class ArchitectureTest {
         arrows.put(".runtime.source",
                 List.of(ROOT, ours("properties.name"), ours("properties.state"), ours("cluster.ports"), ours("writes.client"),
                         ours("generation"), SMALLRYE_CONFIG,
-                        MICROPROFILE_CONFIG, "jakarta.annotation..", "org.pcollections.."));
+                        MICROPROFILE_CONFIG, "jakarta.annotation..", "org.pcollections..", "org.jboss.logmanager.."));
         arrows.put(".runtime.schema",
                 List.of(ROOT, ours("properties.name"), ours("runtime.source"), ours("properties.state"),
                         ours("cluster.ask.model"),
@@ -153,7 +153,9 @@ class ArchitectureTest {
                         ours("generation"), "jakarta..", "io.quarkus.scheduler..",
                         "com.cronutils..",
                         "io.quarkus.smallrye.faulttolerance..", "io.smallrye.faulttolerance..", "io.quarkus.agroal..",
-                        "io.agroal.."));
+                        "io.agroal..", "io.quarkus.credentials", "io.vertx.sqlclient", "org.apache.kafka.common.utils",
+                        "com.mongodb",
+                        "io.smallrye.stork.utils"));
         arrows.put(".runtime.settings",
                 and(List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, "io.quarkus.runtime..",
                         "io.quarkus.tls.runtime.config"),

@@ -540,6 +540,11 @@ public interface RaftConfigLog extends BasicLogger {
             + "delete the stored ones, or permit each name in quarkus.raft-config.names.protected.")
     void securityOfLibrariesIgnored(String nodeId, String names);
 
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5208, value = "Node %s ignores these stored settings, because its build has fixed them or has not opened them: %s. "
+            + "Delete them. To use a run-time setting, add its prefix to quarkus.raft-config.open instead, and build again.")
+    void settingsNotOpened(String nodeId, String names);
+
     @LogMessage(level = Logger.Level.INFO)
     @Message(id = 5311, value = "%s: %s. Revision %d.")
     void wrote(String by, String what, long revision);

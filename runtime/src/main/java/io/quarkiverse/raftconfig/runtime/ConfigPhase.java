@@ -8,7 +8,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.runtime.schema.References;
 import io.quarkiverse.raftconfig.runtime.settings.PrefixNames;
@@ -87,6 +89,13 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
                 .map(name -> name + " by " + names.referringSetting(name)).collect(Collectors.joining(", "));
         if (!ignored.isEmpty()) {
             RaftConfigLog.LOG.referencesIgnored(embedded.id(), ignored);
+        }
+        List<String> notOpened = stored.stream().filter(name -> embedded.settings().application()
+                .filter(own -> own.equals(Name.of(name).profile())).isPresent() && names.needsOpening(name)
+                && names.isProtected(name))
+                .toList();
+        if (!notOpened.isEmpty()) {
+            RaftConfigLog.LOG.settingsNotOpened(embedded.id(), PropertyName.shortened(notOpened, name -> name));
         }
         String ofLibraries = stored.stream().filter(names::isProtectedForLibrary).collect(Collectors.joining(", "));
         if (!ofLibraries.isEmpty()) {

@@ -108,7 +108,7 @@ public class DevUiProperties {
         List<Property> candidates = Stream.concat(profiles.stream().map(it -> Name.withProfile(it, name)), Stream.of(name))
                 .map(state::find).filter(Objects::nonNull).toList();
         Property stored = candidates.isEmpty() ? null : candidates.get(0);
-        boolean isSecret = usages.names().isSecret(name) || usages.names().isProtected(name)
+        boolean isSecret = usages.names().isSecret(name) || !usages.names().canBeStored(name)
                 || candidates.stream().anyMatch(embedded.encryption()::isSecret);
         List<Declaration> declarations = usages.schema().declarationsOf(name);
         String allowed = declarations.isEmpty() ? null : allowed(declarations.get(0));

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.runtime;
 
 import java.util.Iterator;
 import java.util.function.Consumer;
+import java.util.logging.Level;
 
 import jakarta.annotation.Priority;
 
@@ -73,7 +74,10 @@ public final class SecuritySettingsInterceptor implements ConfigSourceIntercepto
         String now = value.getValue();
         String before = deployed == null ? null : deployed.getValue();
         if (deployed == null || before == null) {
-            return value;
+            // The deployed level refers to a stored property, so it is no limit for a level that is stored itself.
+            boolean silences = RaftConfigSource.NAME.equals(value.getSourceName()) && now != null && LogLevel.isValue(now)
+                    && LogLevel.parse(now).intValue() > Level.INFO.intValue();
+            return silences ? value.withValue(Level.INFO.getName()) : value;
         }
         boolean writesMore = now != null && LogLevel.isValue(now) && LogLevel.isValue(before)
                 && LogLevel.parse(now).intValue() < LogLevel.parse(before).intValue();

@@ -36,6 +36,11 @@ public interface ApplicationChecks {
         return false;
     }
 
+    /** Why the application does not take the protected {@code name}, and the way out; null if it has no reason of its own. */
+    default @Nullable String whyProtected(String name) {
+        return null;
+    }
+
     /** The element of a list or map that contains {@code name}; the plain name if there is none. */
     default String elementAround(String name) {
         return Name.of(name).withoutProfile();

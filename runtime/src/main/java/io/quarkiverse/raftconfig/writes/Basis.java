@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
@@ -51,7 +52,11 @@ record Basis(PublishedState stored, Encryption encryption, Clocks now) {
 
     /** True for the names whose values are secret in {@code write}, with their plans and proposals. */
     Predicate<String> secretsIn(Write write) {
-        return markedIn(write).or(encryption.names()::isSecret);
+        NameRules names = encryption.names();
+        Set<String> withPasswords = write.concerned()
+                .filter(it -> it.value() != null && names.hasPassword(it.name(), it.value()))
+                .map(Change::name).collect(Collectors.toSet());
+        return markedIn(write).or(names::isSecret).or(name -> withPasswords.contains(InternalNames.propertyOf(name)));
     }
 
     /** The names that are secret regardless of {@code names.secret}: by {@code secret=true}, or as they are stored. */

@@ -128,7 +128,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
 
     private void require(Change change) {
         require(change.name());
-        if (change.value() != null && (writer.get().validator().names().isSecret(change.name())
+        if (change.value() != null && (writer.get().validator().names().isSecret(change.name(), change.value())
                 || state.get().encryptedNames().test(change.name()))) {
             throw refused(PropertyName.printable(InternalNames.propertyOf(change.name()))
                     + " is secret, and followers can't write secrets. Write it through a member");

@@ -99,7 +99,8 @@ public final class DriftSearch {
 
     /** The values of secrets are never compared. */
     private boolean hasValue(@Nullable Property property, @Nullable String value) {
-        return property != null && !marks.names.isSecret(property.name()) && Objects.equals(property.value(), value);
+        return property != null && !marks.names.isSecret(property.name(), property.value())
+                && Objects.equals(property.value(), value);
     }
 
     /** @param absent names that the file has, and the store does not */

@@ -6,6 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +16,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
 import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.Passwords;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
@@ -23,6 +26,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** {@link Rule#OTHER_APPLICATIONS}: turns a write into the question that {@code cluster.ask} brings to them. */
 final class Inquiries {
+    private static final Pattern URL = Pattern.compile(".*\\.(url|uri|endpoint|connection-string)(\\[\\d+])?");
+
     private Inquiries() {
     }
 
@@ -45,9 +50,10 @@ final class Inquiries {
         List<Change> otherwise = comparesFail ? transaction.changes() : transaction.otherwise();
         // Of a plan, only the name matters.
         SortedSet<String> hidden = Stream.concat(changes.stream(), otherwise.stream()).map(Change::name)
-                .filter(name -> InternalNames.contain(name) || isSecret.test(name))
+                .filter(name -> InternalNames.contain(name) || (isSecret.test(name) && !isCheckedUrl(name, write, basis)))
                 .collect(Collectors.toCollection(TreeSet::new));
-        return new Inquiry(topic, basis.stored().revision(), sent(changes, hidden), sent(otherwise, hidden), hidden,
+        return new Inquiry(topic, basis.stored().revision(), sent(changes, hidden, isSecret), sent(otherwise, hidden, isSecret),
+                hidden,
                 write.schedule().until() != null, proposal);
     }
 
@@ -88,9 +94,22 @@ final class Inquiries {
         return Policy.requires(Rule.NEXT_START, write) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.TYPES;
     }
 
-    private static List<Change> sent(List<Change> changes, Set<String> hidden) {
-        return changes.stream().map(it -> new Change(it.name(),
-                it.value() != null && hidden.contains(it.name()) ? SecretWrites.PLACEHOLDER : it.value(), Expectation.none()))
-                .toList();
+    /** Whether the application gets the value of this secret without its passwords, to check the rest. */
+    private static boolean isCheckedUrl(String name, Write write, Basis basis) {
+        NameRules names = basis.encryption().names();
+        return URL.matcher(name).matches() && names.needsOpening(name) && !names.isSecret(name)
+                && !write.is(Write.Option.SECRET);
+    }
+
+    private static List<Change> sent(List<Change> changes, Set<String> hidden, Predicate<String> isSecret) {
+        return changes.stream().map(it -> {
+            String value = it.value();
+            if (value != null && hidden.contains(it.name())) {
+                value = SecretWrites.PLACEHOLDER;
+            } else if (value != null && isSecret.test(it.name())) {
+                value = Passwords.replaced(value);
+            }
+            return new Change(it.name(), value, Expectation.none());
+        }).toList();
     }
 }

@@ -55,7 +55,7 @@ public record RequiredTrials(WriteValidator validator) {
     /** Whether the property has this value, or had it before the last change. The values of secrets are not compared. */
     private boolean isKnown(Change change, VisibleState state) {
         String value = change.value();
-        if (value != null && validator.names().isSecret(change.name())) {
+        if (value != null && validator.names().isSecret(change.name(), value)) {
             return false;
         } else if (Objects.equals(value, valueOf(state.find(change.name())))) {
             return true;

@@ -120,7 +120,7 @@ record Retries(long keysAgeMillis) {
         } else if (write.target() != null) {
             return List.of();
         }
-        Predicate<String> marked = beforeFirstAttempt(write, basis).markedIn(write);
+        Predicate<String> marked = beforeFirstAttempt(write, basis).secretsIn(write);
         if (write.is(Write.Option.PROPOSED)) {
             return basis.encryption().copies(Encoding.ofProposal(write), marked);
         }

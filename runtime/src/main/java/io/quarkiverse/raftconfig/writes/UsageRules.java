@@ -28,9 +28,22 @@ record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts v
     void checkKnown() {
         // A follower checks its own names itself, and a new build may write them before it is announced.
         boolean isExempt = write.origin() == Write.Origin.FOLLOWER && (!verdicts.areComplete() || Undo.goesBack(write, basis));
-        if (verdicts.byBuild() != null && !isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
-            refuse(write.kind() == Write.Kind.IMPORT ? withoutSameValues() : write.changes(), this::whyUnknown);
+        if (!isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
+            refuse(write.kind() == Write.Kind.IMPORT ? withoutSameValues() : write.changes(), name -> {
+                String unknown = verdicts.byBuild() == null ? null : whyUnknown(name);
+                return unknown == null ? whyUnconfirmed(name) : unknown;
+            });
         }
+    }
+
+    /** A setting that is stored already can be changed while its application is down, perhaps because of that value. */
+    private @Nullable String whyUnconfirmed(String name) {
+        boolean isConfirmed = !validator.needsConfirmation(name) || write.origin() == Write.Origin.FOLLOWER
+                || basis.visible().find(name) != null
+                || verdicts.findings(name).values().stream().anyMatch(it -> it.whyUnknown() == null && it.usage().isUsed());
+        return isConfirmed ? null
+                : "is protected: no running instance has confirmed that quarkus.raft-config.open includes it. "
+                        + "Write it while the application runs, or add unknown=accept";
     }
 
     /** Null unless all builds agree: during a rolling update, only the new one knows a new name. */
@@ -43,7 +56,8 @@ record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts v
         List<String> reasons = builds.stream().flatMap(build -> Stream.ofNullable(findings.get(build)))
                 .flatMap(finding -> Stream.ofNullable(finding.whyUnknown())).toList();
         return reasons.size() < builds.size() ? null
-                : rejectedBy(builds.get(0), reasons.get(0)) + ". To store it for a later release, "
+                : rejectedBy(builds.get(0), reasons.get(0)) + (reasons.get(0).endsWith("?") ? "" : ".")
+                        + " To store it for a later release, "
                         + (write.origin() == Write.Origin.FOLLOWER ? "send it to a member with" : "add") + " unknown=accept";
     }
 
@@ -88,8 +102,9 @@ record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts v
 
     /** An import from an {@link ImportSource} writes some values again, only to mark them. */
     private Stream<Change> withoutSameValues() {
-        return write.transaction().changes().stream().filter(it -> validator.names().isSecret(it.name())
-                || basis.visible().get(it.name()).filter(stored -> stored.value().equals(it.value())).isEmpty());
+        return write.transaction().changes().stream()
+                .filter(it -> validator.names().isSecret(it.name(), Objects.requireNonNullElse(it.value(), ""))
+                        || basis.visible().get(it.name()).filter(stored -> stored.value().equals(it.value())).isEmpty());
     }
 
     boolean rejectsUnchecked() {

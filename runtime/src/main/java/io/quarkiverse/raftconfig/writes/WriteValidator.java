@@ -46,6 +46,11 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
         return names().isTriedFirst(name) && !values.needsRestart(name);
     }
 
+    /** Whether {@code name} is a setting of another application that only that one can confirm. */
+    public boolean needsConfirmation(String name) {
+        return values.isOfAnotherApplication(name) && names().needsOpening(name);
+    }
+
     /** Whether a property with this name can get a value. */
     public boolean canStore(String name) {
         return nameProblem(new Change(name, "", Expectation.none())) == null;
@@ -81,7 +86,8 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
 
     private void check(Write write, Basis basis, BiFunction<String, String, List<String>> ofApplication, int violationsMax) {
         List<Violation> violations = new ArrayList<>();
-        Predicate<String> isSecret = basis.stored().encryptedNames().or(names()::isSecret);
+        Predicate<String> isSecret = name -> names().isSecret(name)
+                || basis.visible().get(name).filter(encryption::isSecret).isPresent();
         for (Compare compare : write.transaction().compares()) {
             addIfAny(violations, compare.name(), PropertyName.problem(compare.name()));
             addIfAny(violations, compare.name(), expectationProblem(compare.name(), compare.expectation(), isSecret));
@@ -130,7 +136,12 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
     private @Nullable String nameProblem(Change change) {
         String problem = PropertyName.problem(change.name());
         if (problem == null && change.value() != null && names().isProtected(change.name())) {
-            if (values.isOfAnotherApplication(change.name()) && names().isStorableForOthers(change.name())) {
+            String logLevel = LogLevel.withQuotes(change.name());
+            if (logLevel != null) {
+                return "needs quotes around the category: " + PropertyName.printable(logLevel);
+            }
+            if (values.isOfAnotherApplication(change.name()) && names().isStorableForOthers(change.name())
+                    && (values.storesSettingsOfOthers() || StorableSettings.haveFormOf(change.name()))) {
                 return values.storesSettingsOfOthers() ? null
                         : "is protected. To store the settings of REST clients, pools and caches for other applications, set "
                                 + "quarkus.raft-config.followers.settings=true on all nodes with the HTTP API, and on all members";
@@ -142,13 +153,16 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
                         + " refers to it. quarkus.raft-config.names.protected can permit it: !"
                         + PropertyName.printable(change.name());
             }
-            String logLevel = LogLevel.withQuotes(change.name());
-            if (logLevel != null) {
-                return "needs quotes around the category: " + PropertyName.printable(logLevel);
+            String ofApplication = values.isOfAnotherApplication(change.name()) ? null : values.whyProtected(change.name());
+            if (ofApplication != null) {
+                return ofApplication;
             }
             return "is protected: a replicated value must not change the platform or the security of the application. "
                     + "quarkus.raft-config.names.protected lists the protected names, and can permit single ones"
-                    + (StorableSettings.couldInclude(change.name()) ? NOT_LIVE : "");
+                    + (StorableSettings.couldInclude(change.name()) ? NOT_LIVE : "")
+                    + (needsConfirmation(change.name()) && names().isStorableForOthers(change.name())
+                            ? ". If its application opens it, set quarkus.raft-config.followers.settings=true on all members"
+                            : "");
         }
         return problem;
     }

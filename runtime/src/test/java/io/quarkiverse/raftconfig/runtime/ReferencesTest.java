@@ -121,6 +121,9 @@ class ReferencesTest {
 
         write("LOG_LEVEL", "DEBUG");
         assertThat(config.getValue("quarkus.log.console.level", String.class)).isEqualTo("DEBUG");
+
+        write("quarkus.log.file.level", "OFF");
+        assertThat(config.getValue("quarkus.log.file.level", String.class)).isEqualTo("INFO");
     }
 
     /** Whatever one person with the right {@code write} stores, and whatever another has approved before. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -31,20 +32,26 @@ import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.ConfigMappingBuildItem;
 import io.quarkus.deployment.builditem.ConfigPropertiesBuildItem;
+import io.quarkus.deployment.builditem.ConfigurationBuildItem;
 import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
 import io.quarkus.deployment.builditem.nativeimage.NativeImageResourceBuildItem;
+import io.quarkus.deployment.pkg.builditem.CurateOutcomeBuildItem;
+import io.quarkus.maven.dependency.ResolvedDependency;
 
 /** Adds the schema, which lists all properties that the application declares, to its resources. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class SchemaProcessor {
     /** The properties of Quarkus: most are protected, or only Quarkus reads them. */
     private static final String PLATFORM = "quarkus.";
+    /** The classes of extensions. They may inject settings that have no mapping. */
+    private static final Pattern EXTENSION = Pattern.compile("io\\.(quarkus|smallrye)\\..*");
 
     @BuildStep
     SchemaBuildItem schema(ValidationPhaseBuildItem beans, List<ConfigMappingBuildItem> mappings,
             List<ConfigPropertiesBuildItem> classes, CombinedIndexBuildItem index, List<SettingBuildItem> settings,
             RaftConfigBuildTimeConfig config, Capabilities capabilities, StayingBeansBuildItem staying,
-            List<DeclaredPrefixBuildItem> prefixes,
+            List<DeclaredPrefixBuildItem> prefixes, ConfigurationBuildItem configuration,
+            CurateOutcomeBuildItem application,
             BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
         ConstraintTexts constraints = new ConstraintTexts(index.getComputingIndex());
         List<Declaration> declarations = new ArrayList<>();
@@ -64,6 +71,7 @@ public final class SchemaProcessor {
             declarations.addAll(MappedDeclarations.ofClass(it.getConfigClass(), it.getPrefix(), constraints));
         }
         prefixes.forEach(it -> declarations.add(it.declaration));
+        declarations.addAll(CredentialsProcessor.declarations());
         Iterable<ConfigSource> sources = ConfigProvider.getConfig().getConfigSources();
         List<Declaration> ofSettings = SettingBuildItem.declarations(settings, sources);
         declarations.addAll(ofSettings);
@@ -72,14 +80,21 @@ public final class SchemaProcessor {
                 .forEach(declarations::add);
         declarations.addAll(
                 ExpressionDeclarations.ofAnnotations(index.getIndex(), LiveJobsProcessor.areLive(config, capabilities)));
+        PlatformSettings platform = new PlatformSettings(configuration.getReadResult(), application.getApplicationModel()
+                .getRuntimeDependencies().stream().map(ResolvedDependency::getArtifactId).collect(Collectors.toSet()),
+                constraints);
         // Quarkus reads its own settings once, also if a bean gets new instances of their mapping.
         Predicate<Declaration> isOfPlatform = it -> it.name().startsWith(PLATFORM) && !it.has(Trait.SETTING)
-                && !it.has(Trait.OTHER_NAME);
+                && !it.has(Trait.OTHER_NAME)
+                && (it.mapped() || it.isExpression() || EXTENSION.matcher(it.declaredIn()).matches()
+                        || platform.hasExtensionFor(it.name()));
         Set<String> live = declarations.stream().filter(it -> it.live() && !isOfPlatform.test(it)).map(Declaration::name)
                 .collect(Collectors.toSet());
         declarations.addAll(ExpressionDeclarations.ofConfiguration(sources, name -> live.contains(name)
                 || ofSettings.stream().anyMatch(it -> it.live() && SettingBuildItem.isElement(it.name(), name))));
         declarations.removeIf(isOfPlatform);
+        platform.libraries().forEach(declarations::add);
+        declarations.addAll(platform.opened(config.open().orElse(List.of())));
         roots.removeIf(it -> (it.prefix() + ".").startsWith(PLATFORM));
         resources.produce(new GeneratedResourceBuildItem(SchemaText.RESOURCE,
                 SchemaText.write(roots, declarations).getBytes(StandardCharsets.UTF_8)));

@@ -127,7 +127,7 @@ public final class WiredNode {
         this.loop = loop;
         Schema schema = schema(deployment.declared());
         NameRules names = new NameRules(deployment.protectedNames(), NameRules.SECRET, deployment.tried(),
-                deployment.approved(), schema.declaredNames(InternalNames::propertyOf, null));
+                deployment.approved(), schema.declaredNames(InternalNames::propertyOf, deployment.name()));
         encryption = new Encryption(id(), keys, names, Map::of);
         shown = new ShownState(node, encryption, loop::execute);
         List<String> profiles = List.of(deployment.name(), PROFILE);

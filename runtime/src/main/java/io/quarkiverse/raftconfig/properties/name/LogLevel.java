@@ -18,6 +18,7 @@ public final class LogLevel {
             .compile("quarkus\\.log\\.(?:category\\.(?:\"([^\"]+)\"|([^\".]+))\\.)?level");
     private static final Pattern WITHOUT_QUOTES = Pattern
             .compile("(quarkus\\.log\\.category\\.)([^\"]+\\.[^\"]+)\\.level");
+    private static final Pattern OF_HANDLER = Pattern.compile("quarkus\\.log\\.(console|file|syslog|socket)\\.level");
     private static final List<String> VALUES = List.of("OFF", "FATAL", "ERROR", "WARN", "INFO", "DEBUG", "TRACE", "ALL",
             "SEVERE", "WARNING", "CONFIG", "FINE", "FINER", "FINEST");
 
@@ -32,6 +33,12 @@ public final class LogLevel {
         }
         String category = parts.group(1) != null ? parts.group(1) : parts.group(2) != null ? parts.group(2) : "";
         return category.equals(RaftConfigLog.AUDIT_CATEGORY) ? null : category;
+    }
+
+    /** Whether the property is the level of a category or of a handler. */
+    public static boolean isSetBy(String name) {
+        return name.endsWith(".level")
+                && (category(name) != null || OF_HANDLER.matcher(Name.of(name).withoutProfile()).matches());
     }
 
     /** The log level that {@code name} means if it only lacks the quotes around its category; null otherwise. */
@@ -57,6 +64,6 @@ public final class LogLevel {
 
     /** What is wrong with {@code value} for {@code name}; null if nothing is, or if the property sets no level. */
     public static @Nullable String problem(String name, String value) {
-        return category(name) == null || isValue(value) ? null : "must be a log level: " + String.join(", ", VALUES);
+        return !isSetBy(name) || isValue(value) ? null : "must be a log level: " + String.join(", ", VALUES);
     }
 }

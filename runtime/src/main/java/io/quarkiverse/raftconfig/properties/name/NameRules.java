@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * rejected, and if an old log or snapshot has one, the application does not see it. The same holds for names to which settings
  * of the application's security refer. They are found while the application starts.
  * <p>
- * There are two exceptions: administrators may write log levels, and {@link StorableSettings} are only protected on request. A
- * rule for one name of such a setting holds for all of them.
+ * There are three exceptions: administrators may write log levels, and {@link StorableSettings} and {@link OpenedSettings} are
+ * only protected on request. A rule for one name of such a setting holds for all of them.
  * <p>
  * What a setting needs, the names need to which it refers: otherwise {@code payments.limit=${bank.limit}} would be a way around
  * the approval of {@code payments.limit}.
@@ -30,6 +30,9 @@ public final class NameRules {
     /** The default of {@code names.protected}. */
     public static final List<String> PROTECTED = List.of("quarkus.*", "mp.*", "smallrye.*", "java.*", "javax.*",
             "jakarta.*", "jdk.*", "sun.*", "io.netty.*", "vertx.*", "org.jboss.*", "kubernetes.*", "kafka.*");
+    private static final List<Glob> DEFAULT_PROTECTED = globs(PROTECTED);
+    /** An exporter sends its credentials in them. */
+    private static final List<Glob> EXPORTER_HEADERS = globs(List.of("quarkus.otel.exporter.*.headers*"));
     /** What counts as secret without {@code names.secret}. */
     public static final Predicate<String> SECRET = SecretNames::include;
     /** The default of {@code names.secret} in version 0.1.0, by which its nodes encrypt values. */
@@ -55,7 +58,7 @@ public final class NameRules {
     private final List<Glob> protectedNames;
     /** Those of {@link #protectedNames} that the operator has listed: all, or none. */
     private final List<Glob> protectedOnRequest;
-    private final List<Glob> opened;
+    private final List<Glob> permitted;
     private final Predicate<String> secretNames;
     private volatile RestrictedNames triedFirst;
     private volatile RestrictedNames approved;
@@ -114,14 +117,26 @@ public final class NameRules {
         this.protectedOnRequest = globs(closing);
         this.protectedNames = protectedNames == null || (closing.isEmpty() && !opening.isEmpty()) ? globs(PROTECTED)
                 : protectedOnRequest;
-        this.opened = globs(opening);
+        this.permitted = globs(opening);
         this.secretNames = secretNames;
         this.triedFirst = triedFirst;
         this.approved = approved;
     }
 
     public boolean isProtected(String name) {
-        return isGuarded(name) && LogLevel.category(name) == null;
+        return isGuarded(name) && !LogLevel.isSetBy(name);
+    }
+
+    /** Whether the application can get a stored value of {@code name}, if only from an own property. */
+    public boolean canBeStored(String name) {
+        return !isProtected(name) || !isProtected(declared.opened().own(name));
+    }
+
+    /** Whether {@code name} can only be stored for an application that opens it. Earlier versions could not store it. */
+    public boolean needsOpening(String name) {
+        String bare = Name.of(name).bare();
+        return matches(DEFAULT_PROTECTED, bare) && !matches(permitted, bare) && !LogLevel.isSetBy(name)
+                && !StorableSettings.haveFormOf(name) && (matches(protectedNames, bare) || matches(SECURITY, bare));
     }
 
     /** Whether it is protected as a TLS or SASL setting that an extension passes to its library. */
@@ -138,7 +153,7 @@ public final class NameRules {
 
     private boolean isOfLibrary(String name) {
         String bare = Name.of(name).bare();
-        return SecuritySettings.isPassedToLibrary(bare) && !matches(opened, bare);
+        return SecuritySettings.isPassedToLibrary(bare) && !matches(permitted, bare);
     }
 
     /** From now on, only administrators may change these names, which the application's login reads. */
@@ -148,24 +163,29 @@ public final class NameRules {
 
     /** Whether {@code name} is a log level that would be protected otherwise, or a setting of logging refers to it. */
     public boolean isOfLogging(String name) {
-        return LogLevel.category(name) != null ? isGuarded(name)
+        return LogLevel.isSetBy(name) ? isGuarded(name)
                 : isListed(logging, name) && !isGuarded(name) && !isPermitted(Name.of(name).bare());
     }
 
     /**
-     * Whether another application may have {@code name} among its {@link StorableSettings}, and the operator has not protected
-     * it. Each application that does not have this setting still ignores the value.
+     * Whether another application may have {@code name} among its {@link StorableSettings} or {@link OpenedSettings}, and the
+     * operator has not protected it. Each application that does not have this setting still ignores the value.
      */
     public boolean isStorableForOthers(String name) {
         String bare = Name.of(name).bare();
-        return StorableSettings.haveFormOf(name) && !SecuritySettings.include(bare) && referringSetting(name) == null
-                && (!matches(protectedOnRequest, bare) || matches(opened, bare));
+        boolean isSetting = StorableSettings.haveFormOf(name) ? !SecuritySettings.include(bare)
+                : needsOpening(name) && SecuritySettings.mayBeOpened(name);
+        return isSetting && referringSetting(name) == null
+                && (!matches(protectedOnRequest, bare) || matches(permitted, bare));
     }
 
     private boolean isGuarded(String name) {
         String bare = Name.of(name).bare();
         if (matches(OWN, bare)) {
             return true;
+        }
+        if (declared.opened().include(name)) {
+            return referringSetting(name) != null || (matches(protectedOnRequest, bare) && !matches(permitted, bare));
         }
         List<List<String>> reached = reachedBy(name);
         // The name of a REST client or of a header may look like a setting of security. Then it counts as one.
@@ -176,7 +196,7 @@ public final class NameRules {
         } else if (matches(SECURITY, bare) || SecuritySettings.isSecurityOfLibrary(bare)) {
             return !isPermitted(bare);
         }
-        return (matches(protectedNames, bare) && !matches(opened, bare)) || referringSetting(name) != null;
+        return (matches(protectedNames, bare) && !matches(permitted, bare)) || referringSetting(name) != null;
     }
 
     /**
@@ -187,7 +207,7 @@ public final class NameRules {
         List<String> bare = namesOfSetting.stream().map(it -> Name.of(it).bare()).toList();
         return bare.stream().noneMatch(this::isPermitted)
                 && protectedOnRequest.stream().map(glob -> bare.stream().filter(glob::matches).toList())
-                        .anyMatch(matched -> !matched.isEmpty() && matched.stream().noneMatch(it -> matches(opened, it)));
+                        .anyMatch(matched -> !matched.isEmpty() && matched.stream().noneMatch(it -> matches(permitted, it)));
     }
 
     /** For each setting of {@link StorableSettings} whose value {@code name} can change, its names. */
@@ -284,11 +304,12 @@ public final class NameRules {
 
     /** Whether settings of the application's security may have the replicated value of {@code name}. */
     public boolean mayChangeSecurity(String name) {
-        return !isProtected(name) && (SecuritySettings.include(name) || isPermitted(Name.of(name).bare()));
+        return !isProtected(name) && (SecuritySettings.include(name) || isPermitted(Name.of(name).bare())
+                || (declared.opened().include(name) && SecuritySettings.isOfCors(Name.of(name).withoutProfile())));
     }
 
     private boolean isPermitted(String bare) {
-        return opened.stream().anyMatch(it -> it.isExactly(bare));
+        return permitted.stream().anyMatch(it -> it.isExactly(bare));
     }
 
     /** Whether only the application may read the value. */
@@ -296,11 +317,22 @@ public final class NameRules {
         return declared.secret().test(name) || isSecretByName(name);
     }
 
-    /** As {@link #isSecret}, for a build that does not declare {@code name} as a secret. */
+    /** As {@link #isSecret(String)}, or the value is a URL with a password. */
+    public boolean isSecret(String name, String value) {
+        return isSecret(name) || hasPassword(name, value);
+    }
+
+    /** Only in a setting that needs opening. Other names stay readable, as in earlier versions. */
+    public boolean hasPassword(String name, String value) {
+        return (value.indexOf('@') >= 0 || value.indexOf('=') >= 0) && needsOpening(name) && Passwords.areIn(value);
+    }
+
+    /** As {@link #isSecret(String)}, for a build that does not declare {@code name} as a secret. */
     public boolean isSecretByName(String name) {
         String bare = Name.of(name).bare();
         return matches(OWN_SECRETS, bare) || ClientHeader.hasCredentials(bare)
-                || (secretNames.test(name) && LogLevel.category(name) == null
+                || (matches(EXPORTER_HEADERS, bare) && needsOpening(name))
+                || (secretNames.test(name) && !LogLevel.isSetBy(name)
                         && (secretNames != SECRET || !declared.plain().test(name)));
     }
 

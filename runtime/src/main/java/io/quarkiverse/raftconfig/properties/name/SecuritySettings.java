@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.properties.name;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -10,13 +11,13 @@ import java.util.regex.Pattern;
 public final class SecuritySettings {
     /** Quarkus keeps the expressions of {@code @RolesAllowed("${shop.admins}")} as properties with such names. */
     private static final String ROLES_ALLOWED = "QuarkusSecurityRolesAllowedConfigSource.";
-    private static final List<String> PREFIXES = List.of("quarkus.raft-config.", "quarkus.http.auth.", "quarkus.security.",
+    static final List<String> PREFIXES = List.of("quarkus.raft-config.", "quarkus.http.auth.", "quarkus.security.",
             "quarkus.oidc", "quarkus.tls.", "quarkus.http.cors", "quarkus.http.proxy.", "quarkus.http.insecure-requests",
             "quarkus.management.auth.", "quarkus.rest-csrf.", "quarkus.smallrye-jwt", "quarkus.keycloak.", "quarkus.webauthn.",
             "quarkus.vault.", "quarkus.profile", "quarkus.config.", "smallrye.config.", "smallrye.jwt.", "mp.config.",
             "mp.jwt.");
     /** What connections trust, and how they log in, whatever the extension. */
-    private static final List<String> PARTS = List.of("key-store", "keystore", "trust-store", "truststore", "trust-all",
+    static final List<String> PARTS = List.of("key-store", "keystore", "trust-store", "truststore", "trust-all",
             "hostname-verif", "verify-host", "trust-certificate", "key-certificate", ".ssl.", ".tls", "sasl", "jaas",
             "encryption-key", "security.protocol");
     /** Extensions pass all properties with these prefixes to their libraries, as they do with {@code kafka.}. */
@@ -26,6 +27,13 @@ public final class SecuritySettings {
     private static final String KAFKA = "kafka";
     /** Of those libraries, in addition to {@link #PARTS}. */
     private static final Pattern TLS = Pattern.compile("([.-]|use)(ssl|tls)|securityprotocol|security-protocol");
+    /** How a server of another extension authenticates its clients, and what it does to trust them. */
+    private static final Pattern LOGIN = Pattern
+            .compile("^quarkus\\.[\\w-]+\\.(server\\.)?(auth|security|proxy)(\\.|$)");
+    /** More names for certificates and logins, of exporters, clients and drivers. Logging also writes the audit log. */
+    private static final Pattern NEVER_OPENED = Pattern
+            .compile("cert(s|ificate)?\\b|client-auth|plain-text|auth-mechanism|^quarkus\\.log\\.");
+    private static final String CORS = "quarkus.http.cors";
     /** Of REST clients, {@code client/mp-rest/url} is the application's own. */
     static final List<String> REST_CLIENTS = List.of("*/mp-rest/*store*", "*/mp-rest/*verif*", "*/mp-rest/tls*",
             "*/mp-rest/providers*", "*/mp-rest/proxy*");
@@ -47,6 +55,19 @@ public final class SecuritySettings {
         }
         return name.startsWith(ROLES_ALLOWED) || isSecurityOfLibrary(name) || (name.contains("/mp-rest/")
                 && REST_CLIENT_GLOBS.stream().anyMatch(it -> it.matches(Name.of(name).bare())));
+    }
+
+    /** Whether an application can open {@code name}, whatever its spelling and profile. Of these settings, only CORS can be. */
+    public static boolean mayBeOpened(String name) {
+        String bare = Name.of(name).bare();
+        String dotted = bare.replace('_', '.');
+        return isOfCors(bare) || !(include(bare) || isSecurityOfQuarkus(dotted) || TLS.matcher(dotted).find()
+                || bare.startsWith(ROLES_ALLOWED.toLowerCase(Locale.ROOT)) || LOGIN.matcher(dotted).find()
+                || NEVER_OPENED.matcher(dotted).find());
+    }
+
+    public static boolean isOfCors(String name) {
+        return Name.isBelow(CORS, name);
     }
 
     static boolean isPassedToLibrary(String name) {

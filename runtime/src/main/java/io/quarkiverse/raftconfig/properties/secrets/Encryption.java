@@ -136,7 +136,7 @@ public final class Encryption {
 
     /** Whether only the application may read the value of {@code property}. */
     public boolean isSecret(Property property) {
-        return (names.isSecret(property.name()) && !Token.isStored(property.name()))
+        return (names.isSecret(property.name(), property.value()) && !Token.isStored(property.name()))
                 || EncryptedValue.isEncrypted(property.value());
     }
 

@@ -36,6 +36,8 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
 
     private static final String PROTECTED = "is protected there. A setting of Quarkus must be in its schema, which needs "
             + "quarkus.raft-config.live. Neither names.protected nor a security setting may have the name";
+    private static final String NOT_OPENED = "is not an opened setting there. Check the name, or add its prefix to "
+            + "quarkus.raft-config.open and build the application again";
     private static final String NOT_SECRET = "is a Secret there, but the members would store and show it in clear text. Write it "
             + "with secret=true, or add the name to quarkus.raft-config.names.secret on all nodes";
 
@@ -130,7 +132,9 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
 
     private Finding finding(String name, HypotheticalState stored, List<RejectedValues> rejections) {
         if (usages.names().isProtected(name)) {
-            return new Finding(Usage.UNUSED, false, hasName ? PROTECTED : null, PROTECTED, false, List.of());
+            String why = Objects.requireNonNullElse(checks.whyProtected(name),
+                    usages.names().needsOpening(name) && !usages.schema().isOpened(name) ? NOT_OPENED : PROTECTED);
+            return new Finding(Usage.UNUSED, false, hasName ? why : null, why, false, List.of());
         }
         Property property = stored.find(name);
         Shadows.Winner winner = property == null ? null

@@ -10,6 +10,8 @@ import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
+import io.quarkiverse.raftconfig.properties.name.StorableSettings;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -47,6 +49,26 @@ public record LocalChecks(Schema schema, PropertyUses uses, DeclaredValues value
     public List<String> problemsWhereDeclared(String name, String value) {
         // The store has accepted it before, perhaps for an application that is down now.
         return possibleApplication(name) != null ? List.of() : values.problemsWhereDeclared(name, value);
+    }
+
+    @Override
+    public @Nullable String whyProtected(String name) {
+        if (!SecuritySettings.mayBeOpened(name)) {
+            return null;
+        } else if (schema.isFixed(name)) {
+            return "is fixed by the build. Change it in application.properties, and build the application again";
+        } else if (schema.isOpened(name)) {
+            return uses.canBeStored(name) ? "can only be stored for one application. Add the parameter application" : null;
+        } else if (!schema.declarationsOf(name).isEmpty()) {
+            return null;
+        }
+        String nearest = uses.nearest(name);
+        if (nearest != null) {
+            return "is protected, because the schema does not have it. Did you mean " + nearest + "?";
+        }
+        return schema.declaresSettings() && StorableSettings.haveFormOf(name)
+                ? "is protected, because the application has no such client, pool, cache or method. Its schema lists the settings"
+                : null;
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.quarkiverse.raftconfig.runtime.platform;
 
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
@@ -17,6 +20,23 @@ public class AgroalStart implements ExtensionStart {
     public List<MappingRule<?>> rules() {
         return List.of(new MappingRule<>(DataSourcesJdbcRuntimeConfig.class, EXPECTED,
                 all -> all.dataSources().values().forEach(it -> validate(it.jdbc()))));
+    }
+
+    /** Before the first pool starts, no driver may be registered. Then only the prefix is checked. */
+    @Override
+    public List<ValueRule> values() {
+        return List.of(new ValueRule("quarkus\\.datasource\\.(.+\\.)?jdbc\\.url",
+                "a URL that a JDBC driver of the application accepts, such as jdbc:postgresql://db:5432/shop",
+                url -> url.startsWith("jdbc:") && (DriverManager.drivers().findAny().isEmpty()
+                        || DriverManager.drivers().anyMatch(driver -> accepts(driver, url)))));
+    }
+
+    private static boolean accepts(Driver driver, String url) {
+        try {
+            return driver.acceptsURL(url);
+        } catch (SQLException e) {
+            return false;
+        }
     }
 
     private static void validate(DataSourceJdbcRuntimeConfig jdbc) {

@@ -59,6 +59,10 @@ public record Declaration(String name, ValueType type, boolean optional, boolean
         return traits.contains(trait);
     }
 
+    public boolean isBelowOpenedPrefix() {
+        return has(Trait.OPENED) || has(Trait.FIXED);
+    }
+
     /** Whether it is live only because of the setting {@code live}. */
     public boolean isMadeLive() {
         return live && (has(Trait.MADE_LIVE) || has(Trait.SETTING));

@@ -39,6 +39,7 @@ public final class Dependents {
     private final List<OfGlob> ofGlobs = new CopyOnWriteArrayList<>();
     private volatile List<RecordedStep> steps = List.of();
     private volatile List<ExtensionStart.MappingRule<?>> rules = List.of();
+    private volatile List<ExtensionStart.ValueRule> valueRules = List.of();
     private volatile BiConsumer<String, Set<String>> found = (property, names) -> {
     };
     private boolean hasDeclared;
@@ -116,9 +117,11 @@ public final class Dependents {
     private void record(List<ExtensionStart> all) {
         List<RecordedStep> foundSteps = new ArrayList<>();
         List<ExtensionStart.MappingRule<?>> foundRules = new ArrayList<>();
+        List<ExtensionStart.ValueRule> foundValueRules = new ArrayList<>();
         for (ExtensionStart extension : all) {
             try {
                 foundRules.addAll(extension.rules());
+                foundValueRules.addAll(extension.values());
                 extension.steps().forEach(it -> foundSteps.add(recorded(it)));
             } catch (RuntimeException | LinkageError e) {
                 // Its message may contain a value.
@@ -127,6 +130,7 @@ public final class Dependents {
         }
         steps = List.copyOf(foundSteps);
         rules = List.copyOf(foundRules);
+        valueRules = List.copyOf(foundValueRules);
     }
 
     /** With wildcards, too: an interceptor that moves a prefix answers with a glob. */
@@ -196,6 +200,11 @@ public final class Dependents {
     /** The owners of the {@link #stepsReading}, for people. */
     public List<String> extensionsReading(String name) {
         return stepsReading(name).stream().map(it -> it.step().owner()).toList();
+    }
+
+    /** @param name without a profile */
+    List<ExtensionStart.ValueRule> rulesOf(String name) {
+        return valueRules.isEmpty() ? List.of() : valueRules.stream().filter(it -> it.names().matcher(name).matches()).toList();
     }
 
     List<ExtensionStart.MappingRule<?>> rulesOf(Class<?> mapping) {

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.runtime.schema;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * What another extension does with the configuration at its start, besides building its mappings. An implementation calls the
@@ -18,6 +19,23 @@ public interface ExtensionStart {
     /** Its rules for the values of its mappings. */
     default List<MappingRule<?>> rules() {
         return List.of();
+    }
+
+    /** Its rules for single values, which it parses after its mappings are built. */
+    default List<ValueRule> values() {
+        return List.of();
+    }
+
+    /**
+     * @param names a regular expression for the names without a profile
+     * @param expected what it accepts, for people
+     * @param accepts gets the value with its passwords replaced, and may throw instead of returning false. It connects nowhere
+     */
+    record ValueRule(Pattern names, String expected, Predicate<String> accepts) {
+
+        public ValueRule(String names, String expected, Predicate<String> accepts) {
+            this(Pattern.compile(names), expected, accepts);
+        }
     }
 
     /**

@@ -106,7 +106,7 @@ public final class NextStart {
 
     private List<StartupCheck> checksFor(List<Change> changes) {
         // Log levels have a check of their own, which is much quicker than the mapping of all log settings.
-        AffectedNames affected = new AffectedNames(changes.stream().filter(it -> LogLevel.category(it.name()) == null).toList(),
+        AffectedNames affected = new AffectedNames(changes.stream().filter(it -> !LogLevel.isSetBy(it.name())).toList(),
                 dependents);
         Set<String> around = new TreeSet<>();
         affected.names().forEach(name -> {
@@ -121,6 +121,11 @@ public final class NextStart {
         among(pointsByName, around).stream().filter(affected::concern)
                 .forEach(it -> checks.add(new InjectionCheck(it, affected, config)));
         among(platformByPrefix, around).forEach(it -> checks.add(new PlatformCheck(it, affected, dependents, config)));
+        affected.names().forEach(
+                name -> dependents.rulesOf(name).forEach(it -> checks.add(new ValueCheck(name, it, affected, config))));
+        affected.names().stream().filter(it -> affected.isWritten(it) && schema.isOpened(it)
+                && schema.declarationsOf(it).stream().anyMatch(place -> place.mapped() && NamePattern.isWild(place.name())))
+                .forEach(it -> checks.add(new OneFormCheck(it, affected, config)));
         affected.names().stream().filter(affected::isWritten).flatMap(it -> dependents.stepsReading(it).stream()).distinct()
                 .forEach(it -> checks.add(new RecordedStepCheck(it, affected, config)));
         changes.stream().filter(it -> it.value() != null).map(Change::name).forEach(name -> settings.settingsOf(name).stream()

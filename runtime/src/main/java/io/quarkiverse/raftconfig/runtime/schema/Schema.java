@@ -29,6 +29,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
 import io.quarkiverse.raftconfig.properties.name.LogLevel;
 import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.OpenedSettings;
 import io.quarkiverse.raftconfig.properties.state.Fingerprint;
 
 /** All properties that this build of the application declares. Immutable. */
@@ -50,11 +51,21 @@ public final class Schema {
     private final boolean declaresMaps;
     private final boolean declaresSecrets;
     private final boolean declaresSettings;
+    private final boolean opensSettings;
+    /** The beginnings of the names that extensions pass to their libraries. */
+    private final List<String> libraries;
+    /** Those below {@code quarkus} that are the application's own, and not of an extension. */
+    private final Set<String> ownPrefixes;
 
     private record Wild(NamePattern pattern, Declaration declaration) {
     }
 
-    Schema(String text, List<MappingRoot> roots, List<Declaration> declarations) {
+    Schema(String text, List<MappingRoot> roots, List<Declaration> all) {
+        List<Declaration> declarations = all.stream().filter(it -> !it.has(Trait.LIBRARY)).toList();
+        this.libraries = all.stream().filter(it -> it.has(Trait.LIBRARY)).map(Declaration::name).toList();
+        this.opensSettings = all.stream().anyMatch(Declaration::isBelowOpenedPrefix);
+        this.ownPrefixes = all.stream().filter(it -> it.has(Trait.INJECTED) && it.name().startsWith("quarkus."))
+                .map(it -> extensionOf(it.name())).collect(Collectors.toSet());
         this.fingerprint = Fingerprint.sha256(text.getBytes(StandardCharsets.UTF_8));
         this.roots = List.copyOf(roots);
         this.mappings = roots.stream().filter(it -> !it.isClass()).toList();
@@ -113,7 +124,49 @@ public final class Schema {
                 found.add(it.declaration);
             }
         }
+        if (opensSettings && found.stream().anyMatch(it -> it.has(Trait.SETTING) || it.has(Trait.OTHER_NAME))) {
+            // A setting that is live stays so.
+            found.removeIf(Declaration::isBelowOpenedPrefix);
+        }
         return found;
+    }
+
+    /** Whether {@code name} is a run-time setting below an opened prefix. */
+    public boolean isOpened(String name) {
+        return phaseOf(name) == Trait.OPENED;
+    }
+
+    /** Whether {@code name} is below an opened prefix, but the build has fixed it. */
+    public boolean isFixed(String name) {
+        return phaseOf(name) == Trait.FIXED;
+    }
+
+    /** The declaration with the longest literal part decides: the star of a map also matches other settings. */
+    private @Nullable Trait phaseOf(String name) {
+        return !opensSettings ? null
+                : declarationsOf(name).stream().filter(Declaration::isBelowOpenedPrefix)
+                        .max(Comparator.<Declaration> comparingInt(it -> it.name().replace(".*", "").length())
+                                .thenComparing(it -> it.has(Trait.FIXED)))
+                        .map(it -> it.has(Trait.FIXED) ? Trait.FIXED : Trait.OPENED).orElse(null);
+    }
+
+    /** Whether the build has {@link Trait#SETTING}s, because of the setting {@code live}. */
+    public boolean declaresSettings() {
+        return declaresSettings;
+    }
+
+    /** Whether Quarkus or a library may read {@code name}, although it is not declared. */
+    public boolean isOfPlatform(String name) {
+        if (name.startsWith("quarkus.")) {
+            return ownPrefixes.stream().noneMatch(prefix -> Name.isBelow(prefix, name));
+        }
+        return libraries.stream().anyMatch(start -> name.regionMatches(true, 0, start, 0, start.length()));
+    }
+
+    /** {@code quarkus.http} for {@code quarkus.http.port}. */
+    public static String extensionOf(String name) {
+        int end = name.indexOf('.', name.indexOf('.') + 1);
+        return end < 0 ? name : name.substring(0, end);
     }
 
     /** Whether the application declares {@code name}, or has a mapping with a prefix of it. */
@@ -245,7 +298,8 @@ public final class Schema {
     public DeclaredNames declaredNames(UnaryOperator<String> propertyOf, @Nullable String application) {
         return new DeclaredNames(name -> isNumberOrSwitch(name) || isDeclaredNotSecret(propertyOf.apply(name), application),
                 name -> isSecret(propertyOf.apply(name)),
-                declaresSettings ? new DeclaredSettings(this) : null);
+                declaresSettings ? new DeclaredSettings(this) : null,
+                opensSettings ? new OpenedSettings(application, this::isOpened) : OpenedSettings.NONE);
     }
 
     /** Whether lists for people leave out {@code name}, because they have another name of the same setting. */
@@ -263,8 +317,8 @@ public final class Schema {
         List<Declaration> found = declarationsOf(name);
         if (found.isEmpty()) {
             // Most properties of the platform are not in the schema. It reads them once, but log levels are applied at once.
-            return LogLevel.category(name) != null ? Effect.LIVE
-                    : Name.of(name).withoutProfile().startsWith("quarkus.") ? Effect.RESTART : Effect.UNUSED;
+            return LogLevel.isSetBy(name) ? Effect.LIVE
+                    : isOfPlatform(Name.of(name).withoutProfile()) ? Effect.RESTART : Effect.UNUSED;
         }
         return found.stream().anyMatch(Declaration::live) ? Effect.LIVE : Effect.RESTART;
     }

@@ -27,5 +27,11 @@ public enum Trait {
     /** Of a {@link #SETTING}: a name that only counts if the setting has no value of its own. */
     DEFAULT,
     /** Of a setting of Quarkus: lists for people show another of its names. */
-    OTHER_NAME
+    OTHER_NAME,
+    /** Of a setting below a prefix in {@code quarkus.raft-config.open}. Quarkus reads it at the start. */
+    OPENED,
+    /** As {@link #OPENED}, but the build has fixed it. */
+    FIXED,
+    /** Its name is the beginning of the names that an extension passes to its library. It declares no property. */
+    LIBRARY
 }

@@ -35,6 +35,16 @@ public interface RaftConfigBuildTimeConfig {
      */
     Optional<List<String>> liveExclude();
 
+    /**
+     * Prefixes of settings that can be stored as own properties of this application, such as
+     * `quarkus.datasource,quarkus.otel,kafka`. They take effect at the next start. A writer of these settings has the power
+     * of someone who edits that part of the deployed configuration. Authentication, TLS, logging and this extension stay
+     * protected.
+     * CORS opens only if a prefix names it.
+     */
+    @ConfigDocDefault("none")
+    Optional<List<String>> open();
+
     /** The HTTP API. */
     Rest rest();
 

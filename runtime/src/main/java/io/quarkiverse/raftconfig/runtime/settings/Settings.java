@@ -75,7 +75,7 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
                 secret.isEmpty() ? NameRules.SECRET : NameRules.matching(secret).and(plain.negate()),
                 RestrictedNames.of(names.triedNames().orElse(List.of()), names.applicationTrial().orElse(List.of())),
                 RestrictedNames.of(names.approvedNames().orElse(List.of()), names.applicationApproval().orElse(List.of())),
-                new DeclaredNames(declared.plain().or(plain), declared.secret(), declared.settings()));
+                new DeclaredNames(declared.plain().or(plain), declared.secret(), declared.settings(), declared.opened()));
     }
 
     /** By setting, the first glob with a profile in each list that ignores profiles. */

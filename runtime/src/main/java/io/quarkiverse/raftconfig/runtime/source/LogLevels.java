@@ -36,6 +36,7 @@ public final class LogLevels implements LivePart {
 
     private final SmallRyeConfig config;
     private final RaftConfigSource source;
+    private final HandlerLevels handlers = new HandlerLevels(this::value);
     private Set<String> replicated = Set.of();
     private boolean isFirst = true;
 
@@ -64,6 +65,7 @@ public final class LogLevels implements LivePart {
             Logger.getLogger(AUDIT_CATEGORY).setLevel(deployed == null ? Level.INFO : level(AUDIT_CATEGORY, deployed));
             changed.forEach(category -> set(category, own(category, LEVEL)));
         }
+        handlers.update();
         replicated = now;
         isFirst = false;
         return CompletableFuture.completedFuture(null);
@@ -71,7 +73,7 @@ public final class LogLevels implements LivePart {
 
     @Override
     public boolean rereads(String name) {
-        return LogLevel.category(name) != null;
+        return LogLevel.isSetBy(name);
     }
 
     @Override

@@ -32,7 +32,7 @@ public record DeployedValues(Usages usages) {
         Stream<String> configured = usages.shadows().names()
                 .filter(it -> it.startsWith(prefix) && Name.of(it).profile() == null && isKnown(it));
         return Stream.of(declared(), configured, usages.schema().partsBelow(prefix)).flatMap(it -> it)
-                .filter(it -> it.startsWith(prefix) && !usages.names().isProtected(it) && !usages.schema().isOtherName(it));
+                .filter(it -> it.startsWith(prefix) && usages.names().canBeStored(it) && !usages.schema().isOtherName(it));
     }
 
     private Stream<String> declared() {
@@ -42,7 +42,7 @@ public record DeployedValues(Usages usages) {
 
     /** Log levels can be changed, though the schema does not have them. */
     public boolean isKnown(String name) {
-        return !usages.schema().declarationsOf(name).isEmpty() || LogLevel.category(name) != null;
+        return !usages.schema().declarationsOf(name).isEmpty() || LogLevel.isSetBy(name);
     }
 
     /** {@code found}, or else the default in the code; null if there is none. */
@@ -54,7 +54,7 @@ public record DeployedValues(Usages usages) {
 
     /** @param environment whether the reader may see the environment of this process */
     public boolean isHidden(String name, Shadows.Value value, boolean environment) {
-        return value.text() == null || usages.names().isSecret(name) || usages.names().isProtected(name)
+        return value.text() == null || usages.names().isSecret(name, value.text()) || !usages.names().canBeStored(name)
                 || (isOfEnvironment(value) && !environment);
     }
 

@@ -156,6 +156,11 @@ public final class PropertyUses {
         References.restrict(names, property, inputs, isLive || !isReadOnlyAtStart(property));
     }
 
+    /** As {@link NameRules#canBeStored}. */
+    public boolean canBeStored(String name) {
+        return names.canBeStored(name);
+    }
+
     /** Whether {@code name} is for a profile that this instance does not have, so that it ignores the value. */
     public boolean isOfInactiveProfile(String name) {
         String profile = Name.of(name).profile();
@@ -172,7 +177,7 @@ public final class PropertyUses {
         String nearest = !ignoredBy(name).isEmpty() ? null
                 : Typos.nearest(plain,
                         Stream.concat(schema.declarations().stream().map(Declaration::name), readAtStart.stream()),
-                        it -> !names.isProtected(it));
+                        names::canBeStored);
         return nearest == null ? null : name.substring(0, name.length() - plain.length()) + nearest;
     }
 }

@@ -75,10 +75,10 @@ public final class Readers {
         List<Reader> found = new ArrayList<>(directlyOf(name));
         for (String dependent : dependents.of(name)) {
             // Only a stored log level is applied at once. A deployed one that refers to a property is read once.
-            List<Reader> indirect = isLogLevel(dependent)
+            List<Reader> indirect = LogLevel.isSetBy(dependent)
                     ? withCopies(dependent, List.of(), keepingReadersOf(dependent, List.of()))
                     : directlyOf(dependent);
-            boolean canBeKept = !isLogLevel(name) && !isOtherNameOfLiveSetting(dependent, name);
+            boolean canBeKept = !LogLevel.isSetBy(name) && !isOtherNameOfLiveSetting(dependent, name);
             indirect.stream().filter(it -> canBeKept || !it.keepsValue()).forEach(found::add);
         }
         if (isReadByExtension(name)) {
@@ -89,7 +89,7 @@ public final class Readers {
 
     /** The readers of {@code name} itself. */
     List<Reader> directlyOf(String name) {
-        if (isLogLevel(name)) {
+        if (LogLevel.isSetBy(name)) {
             return List.of(ASKING);
         }
         List<Declaration> declared = schema.declarationsOf(name);
@@ -129,7 +129,7 @@ public final class Readers {
 
     /** The readers of a name that nothing injects, and that is not read often. */
     private List<Reader> classifyReads(String name, List<Declaration> declared, List<Declaration> inCode) {
-        boolean isOfQuarkus = name.startsWith("quarkus.");
+        boolean isOfQuarkus = schema.isOfPlatform(name);
         if (!isOfQuarkus && !seen.names().contains(name)) {
             return List.of();
         } else if (schema.effect(name) != Effect.LIVE && !parts.rereads(name)) {
@@ -203,12 +203,9 @@ public final class Readers {
 
     /** Quarkus also reads a live setting by names that can't be stored. Those reads don't hold the setting. */
     private boolean isOtherNameOfLiveSetting(String dependent, String name) {
-        return schema.declarationsOf(dependent).isEmpty() && dependents.inputs(dependent).referenced().isEmpty()
+        return schema.declarationsOf(dependent).stream().allMatch(Declaration::isBelowOpenedPrefix)
+                && dependents.inputs(dependent).referenced().isEmpty()
                 && schema.declarationsOf(name).stream().anyMatch(it -> it.live() && it.has(Trait.SETTING));
-    }
-
-    private static boolean isLogLevel(String name) {
-        return LogLevel.category(name) != null;
     }
 
     HypotheticalState stateAtStart() {

@@ -44,7 +44,7 @@ public record Usages(Schema schema, PropertyUses uses, OldValues oldValues, Shad
     public Description describe(DeclaredValues values) {
         // Nobody can write a protected name, so its value comes from elsewhere.
         return new Description(
-                schema.declarations().stream().filter(it -> !names.isProtected(it.name()))
+                schema.declarations().stream().filter(it -> names.canBeStored(it.name()) && !it.has(Trait.FIXED))
                         .map(it -> new Description.Declared(it.name(), it.type().toString(), values.allowed(it), it.optional(),
                                 uses.effect(it), it.declaredBy(), names.isSecret(it.name()), it.has(Trait.OTHER_NAME),
                                 it.constraints(), values.values(it)))

@@ -91,7 +91,8 @@ class NameRulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "quarkus.log.category.\"io.quarkiverse.raftconfig.audit\".level", "quarkus.log.console.level",
+    @ValueSource(strings = { "quarkus.log.category.\"io.quarkiverse.raftconfig.audit\".level",
+            "quarkus.log.handler.file.audit.level",
             "quarkus.log.min-level", "quarkus.log.category.\"a\".use-parent-handlers", "quarkus.log.category.a.b.level",
             "quarkus.log.category.level", "Quarkus.log.level", "quarkus.log.level.x" })
     void otherSettingsOfTheLogStayProtected(String name) {

@@ -77,7 +77,8 @@ class SharedStoreIT {
         // and nobody can redirect the clients of all, or store other settings of Quarkus
         rejected(operator.verdict(BANK + "=http://127.0.0.1:1"));
         rejected(operator.verdict("%prod." + BANK + "=http://127.0.0.1:1"));
-        rejected(operator.patch("unknown=accept", "%orders.quarkus.http.port=1"));
+        rejected(operator.verdict("%orders.quarkus.http.port=1"));
+        rejected(operator.patch("unknown=accept", "%orders.quarkus.http.auth.basic=true"));
     }
 
     @ParameterizedTest

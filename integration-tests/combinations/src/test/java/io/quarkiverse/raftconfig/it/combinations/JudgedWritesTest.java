@@ -215,12 +215,23 @@ class JudgedWritesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "%orders.quarkus.datasource.jdbc.url", "%orders.quarkus.rest-client.bank.trust-store",
-            "%orders.quarkus.rest-client.keystore.url", "%orders.quarkus.fault-tolerance.global.fallback.fallback-method",
-            "%prod.quarkus.datasource.jdbc.max-size", "%shop.quarkus.datasource.jdbc.max-size",
+    @ValueSource(strings = { "%orders.quarkus.rest-client.bank.trust-store",
+            "%orders.quarkus.rest-client.keystore.url", "%prod.quarkus.datasource.jdbc.max-size",
+            "%shop.quarkus.datasource.jdbc.max-size",
             "quarkus.datasource.jdbc.max-size" })
     void allOtherSettingsStayProtected(String name) {
         assertRejected(put(name, "1").query("unknown", "accept"), "is protected");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "%orders.quarkus.datasource.jdbc.url",
+            "%orders.quarkus.fault-tolerance.global.fallback.fallback-method" })
+    void aSettingThatItHasNotOpenedIsOnlyStoredOnRequest(String name) {
+        startOrders();
+
+        assertRejected(put(name, "1"), "quarkus.raft-config.open");
+        assertThat(installation.json(member, put(name, "1").query("unknown", "accept")).get("effect").asText())
+                .isEqualTo("unused");
     }
 
     @Test

@@ -88,7 +88,8 @@ class MarkedSecretsTest {
         // given a list in one value, a shared value, and a proposed one
         Installation installation = new Installation(Safeguard.APPROVED);
         WiredNode member = installation.member();
-        List.of("%orders.pins", "pin", "shop.fee").forEach(name -> installation.json(member, put(name, 1).query("secret", true)));
+        List.of("%orders.pins", "pin", "shop.fee")
+                .forEach(name -> installation.json(member, put(name, 1).query("secret", true)));
 
         for (String name : List.of("%orders.pins[1]", "%orders.pin", "%prod.pin", "shop.fee")) {
             assertThat(installation.json(member, put(name, VALUE)).toString()).doesNotContain(VALUE);

@@ -452,6 +452,8 @@ class PipelineImportsTest {
         text("shop.a=1", FROM_GIT).statusCode(409).body(
                 matchesPattern("(?s).*\n! shop.a was written by ann in revision \\d+ at \\S+Z: \"Night\"\n"));
         text("quarkus.a=1", "").statusCode(422).body(containsString("Rejected:\n! quarkus.a is protected"));
+        text("quarkus.a=1\nquarkus.b=2", "").statusCode(422).body(
+                matchesPattern("(?s).*\n! Each of the next 2 properties is protected[^\n]*\n!   quarkus.a\n!   quarkus.b\n"));
     }
 
     @Test

@@ -128,7 +128,7 @@ public class LogLevelsApiChapter {
                 containsString("must be a log level: OFF, FATAL, ERROR, WARN, INFO, DEBUG, TRACE, ALL"));
         put("quarkus.log.category.com.acme.orders.level", "DEBUG").statusCode(422).body("violations[0].message",
                 equalTo("needs quotes around the category: " + ORDERS));
-        put("quarkus.log.console.level", "OFF").statusCode(422);
+        put("quarkus.log.console.enabled", "false").statusCode(422);
         put("quarkus.log.category.\"com.acme.orders\".use-parent-handlers", "false").statusCode(422);
     }
 

@@ -130,7 +130,7 @@ public final class Rights {
 
     private boolean isOwnLogLevel(String name) {
         String application = Name.of(name).profile();
-        return application != null && applications.have(Right.WRITE, application) && LogLevel.category(name) != null;
+        return application != null && applications.have(Right.WRITE, application) && LogLevel.isSetBy(name);
     }
 
     /** Whether the caller has this right for all names that begin with {@code start}, which may end within a segment. */

@@ -55,7 +55,8 @@ public record ApplicationReads(Node node, NameRules names) {
     private void addDeployed(ArrayNode list, List<Description.Deployed> deployed, Build build) {
         Predicate<String> isEncrypted = node.state().visible().encryptedWith(build.profiles());
         for (Description.Deployed each : deployed) {
-            boolean isHidden = each.value() == null || names.isSecret(each.name()) || isEncrypted.test(each.name());
+            boolean isHidden = each.value() == null || names.isSecret(each.name(), each.value())
+                    || isEncrypted.test(each.name());
             Views.putValue(list.addObject().put("name", each.name()), each.value(), isHidden).put("source", each.source())
                     .put("ordinal", each.ordinal());
         }

@@ -47,12 +47,13 @@ public final class Views {
 
     /** An encrypted value is a secret too: its name counted as secret when it was written. */
     public static boolean isSecret(@Nullable Property property, NameRules rules) {
-        return property != null && (rules.isSecret(property.name()) || EncryptedValue.isEncrypted(property.value()));
+        return property != null
+                && (rules.isSecret(property.name(), property.value()) || EncryptedValue.isEncrypted(property.value()));
     }
 
     private static boolean isSecret(PlannedChange plan, NameRules rules) {
         String value = plan.value();
-        return value != null && (rules.isSecret(plan.name()) || EncryptedValue.isEncrypted(value));
+        return value != null && (rules.isSecret(plan.name(), value) || EncryptedValue.isEncrypted(value));
     }
 
     /** Adds what the application uses instead of the property in {@code view}, without its value. */

@@ -58,7 +58,7 @@ record FileSecrets(ConfigTable now, NameRules names) {
     List<String> missing(Stream<String> inFile, List<Change> changes, WriteValidator validator) {
         Set<String> written = changes.stream().map(Change::name).collect(Collectors.toSet());
         return inFile.filter(it -> names.isSecret(it) && now.get(it).isEmpty() && !written.contains(it)
-                && validator.canStore(it)).toList();
+                && validator.canStore(it) && !validator.needsConfirmation(it)).toList();
     }
 
     /**

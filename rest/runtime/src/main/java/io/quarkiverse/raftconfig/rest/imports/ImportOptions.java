@@ -83,6 +83,6 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
     /** Whether {@code name} is left as it is, whatever the file has. */
     boolean ignores(String name, NameRules names) {
         return keepsLogLevels
-                && (LogLevel.category(name) != null || LogLevel.withQuotes(name) != null || names.isOfLogging(name));
+                && (LogLevel.isSetBy(name) || LogLevel.withQuotes(name) != null || names.isOfLogging(name));
     }
 }

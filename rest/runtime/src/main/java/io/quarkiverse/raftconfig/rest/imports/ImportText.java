@@ -3,8 +3,10 @@ package io.quarkiverse.raftconfig.rest.imports;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -55,8 +57,7 @@ public final class ImportText {
         changes.removeIf(it -> confirmed.contains(it.path("name").asText()));
 
         text.lines.add(summary(body, changes.size()));
-        text.add("Rejected", body.path("violations"),
-                it -> "! " + it.path("field").asText() + " " + it.path("message").asText());
+        text.addByReason("Rejected", body.path("violations"), "field", "message");
         text.add("Changed by others", body.path("drift"), ImportText::drift);
         text.add("Secrets that the store lacks", body.path("missingSecrets"), it -> "! " + it.asText());
         text.add("Applications that could not check the values", body.path("unchecked"), it -> "! " + it.asText());
@@ -67,7 +68,7 @@ public final class ImportText {
                 it -> "! " + it.asText());
         remaining.stream().limit(1).forEach(it -> text.lines.add(it.path("advice").asText() + "."));
         text.add("Changes", changes, ImportText::change);
-        text.add("Left out", body.path("skipped"), it -> "! " + it.path("name").asText() + " " + it.path("reason").asText());
+        text.addByReason("Left out", body.path("skipped"), "name", "reason");
         text.add("Same value, written again to record the source", body.path("confirmed"), it -> "= " + it.asText());
         return text.joined();
     }
@@ -164,6 +165,25 @@ public final class ImportText {
             lines.add(heading + ":");
             entries.forEach(it -> lines.add(line.apply(it)));
         }
+    }
+
+    /** Most lines of an application's file may have the same reason. */
+    private void addByReason(String heading, JsonNode entries, String nameField, String reasonField) {
+        Map<String, List<String>> names = new LinkedHashMap<>();
+        entries.forEach(it -> names.computeIfAbsent(it.path(reasonField).asText(), reason -> new ArrayList<>())
+                .add(it.path(nameField).asText()));
+        if (!names.isEmpty()) {
+            lines.add("");
+            lines.add(heading + ":");
+        }
+        names.forEach((reason, all) -> {
+            if (all.size() == 1) {
+                lines.add("! " + all.get(0) + " " + reason);
+            } else {
+                lines.add("! Each of the next " + all.size() + " properties " + reason);
+                all.forEach(name -> lines.add("!   " + name));
+            }
+        });
     }
 
     private String joined() {

@@ -259,7 +259,9 @@ public final class PropertyFiles {
         ImportDraft draft = request.caller().auditRejection(
                 "import " + PropertyName.shortened(file.values().keySet(), name -> name), request.isDryRun(),
                 () -> ImportDraft.of(file, state, revision, client, uses, rejected));
-        if (!file.options().skipsRefused() || file.options().application().application() == null) {
+        boolean asks = file.options().application().application() != null
+                || draft.found().changes().stream().anyMatch(it -> client.validator().needsConfirmation(it.name()));
+        if (!file.options().skipsRefused() || !asks) {
             return Uni.createFrom().item(draft);
         }
         return client.writer().problemsOfOtherApplications(draft.write()).flatMap(problems -> {

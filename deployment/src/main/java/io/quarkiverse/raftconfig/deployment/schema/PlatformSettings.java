@@ -1,0 +1,119 @@
+package io.quarkiverse.raftconfig.deployment.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
+import io.quarkus.deployment.configuration.BuildTimeConfigurationReader.ReadResult;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.ConfigMappings.ConfigClass;
+
+/**
+ * The settings of Quarkus and its extensions in this build. Only the build knows all of them: at run time, the mappings of
+ * build-time settings are absent.
+ *
+ * @param artifacts the ids of the application's dependencies
+ */
+record PlatformSettings(ReadResult mappings, Set<String> artifacts, ConstraintTexts constraints) {
+
+    private static final String QUARKUS = "quarkus.";
+    private static final String SETTING = "quarkus.raft-config.open";
+    /** By the artifact of an extension, the beginning of the names that it passes to its library. */
+    private static final Map<String, String> LIBRARIES = Map.of("quarkus-kafka-client", "kafka", "camel-quarkus-core", "camel.",
+            "quarkus-messaging-pulsar", "pulsar.", "quarkus-messaging-amqp", "amqp-", "quarkus-messaging-rabbitmq", "rabbitmq-",
+            "quarkus-opentelemetry", "otel.", "quarkus-resteasy-common", "resteasy.");
+    /** No mapping has these, but the build reads them. */
+    private static final List<String> FIXED_CHANNELS = List.of("mp.messaging.incoming.*.connector",
+            "mp.messaging.outgoing.*.connector");
+
+    /** See {@link Trait#LIBRARY}. */
+    Stream<Declaration> libraries() {
+        return LIBRARIES.entrySet().stream().filter(it -> artifacts.contains(it.getKey()))
+                .map(it -> text(it.getValue(), it.getKey()).with(Trait.LIBRARY));
+    }
+
+    /** Whether an installed extension uses the first two segments of {@code name}, such as {@code quarkus.http}. */
+    boolean hasExtensionFor(String name) {
+        String extension = Schema.extensionOf(name);
+        return mappings.getAllMappings().stream().anyMatch(it -> Name.isBelow(extension, it.getPrefix())
+                || (Name.isBelow(it.getPrefix(), extension)
+                        && it.getProperties().keySet().stream().anyMatch(known -> Name.isBelow(extension, known))));
+    }
+
+    /** The settings below the {@code prefixes} in {@code quarkus.raft-config.open}. */
+    List<Declaration> opened(List<String> prefixes) {
+        List<Declaration> all = new ArrayList<>();
+        for (String given : prefixes) {
+            String prefix = given.replaceFirst("\\.\\*?$", "");
+            List<Declaration> found = prefix.startsWith(QUARKUS) ? mapped(prefix) : unmapped(prefix);
+            if (found.stream().noneMatch(it -> it.has(Trait.OPENED) && SecuritySettings.mayBeOpened(it.name()))) {
+                throw new ConfigurationException(SETTING + " has " + given
+                        + ", which opens nothing. Each prefix must cover "
+                        + "run-time settings of an installed extension, such as quarkus.datasource. Authentication, TLS, logging and "
+                        + "this extension can't be opened.", Set.of(SETTING));
+            }
+            all.addAll(found);
+        }
+        return all;
+    }
+
+    private List<Declaration> mapped(String prefix) {
+        Stream<Declaration> atRunTime = below(prefix, mappings.getRunTimeMappings())
+                .filter(it -> !SecuritySettings.isOfCors(it.name()) || SecuritySettings.isOfCors(prefix))
+                .map(it -> it.with(Trait.OPENED));
+        // Without their types, of which the application may lack the classes.
+        Stream<Declaration> fixed = Stream.of(mappings.getBuildTimeMappings(), mappings.getBuildTimeRunTimeMappings())
+                .flatMap(it -> below(prefix, it))
+                .map(it -> new Declaration(it.name(), ValueType.of(String.class), true, false, it.declaredIn(), it.member(),
+                        true,
+                        null, List.of(), null, false, it.traits()).with(Trait.FIXED));
+        return Stream.concat(atRunTime, fixed).toList();
+    }
+
+    private Stream<Declaration> below(String prefix, List<ConfigClass> classes) {
+        return classes.stream().filter(it -> Name.isBelow(it.getPrefix(), prefix) || Name.isBelow(prefix, it.getPrefix()))
+                .flatMap(it -> MappedDeclarations.ofMapping(it.getType(), it.getPrefix(), false, constraints).stream())
+                .flatMap(it -> Stream.ofNullable(within(prefix, it)));
+    }
+
+    /** Null unless it is below {@code prefix}. A key in the prefix, such as the name of a client, takes the place of a star. */
+    private static @Nullable Declaration within(String prefix, Declaration setting) {
+        List<String> wanted = Name.of(prefix).segments().stream().map(Name.Segment::upToHere).toList();
+        String name = setting.name();
+        for (int i = 1; i < wanted.size(); i++) {
+            String wild = wanted.get(i - 1) + ".*";
+            if (name.startsWith(wild + ".")) {
+                name = wanted.get(i) + name.substring(wild.length());
+            }
+        }
+        return !Name.isBelow(prefix, name) ? null
+                : new Declaration(name, setting.type(), setting.optional(), false, setting.declaredIn(), setting.member(), true,
+                        setting.converter(), setting.constraints(), null, false, setting.traits());
+    }
+
+    /** Libraries such as Kafka's have no mappings, so any name may be one of theirs. */
+    private static List<Declaration> unmapped(String prefix) {
+        if (prefix.contains("*") || NameRules.DEFAULTS.canBeStored(prefix + ".x") || prefix.equals("quarkus")) {
+            return List.of();
+        }
+        return Stream.concat(Stream.of(text(prefix + ".*", prefix).with(Trait.OPENED)),
+                FIXED_CHANNELS.stream().map(it -> text(it, prefix).with(Trait.FIXED))
+                        .flatMap(it -> Stream.ofNullable(within(prefix, it))))
+                .toList();
+    }
+
+    private static Declaration text(String name, String library) {
+        return new Declaration(name, ValueType.of(String.class), true, false, library, "start()", false, null, List.of());
+    }
+}

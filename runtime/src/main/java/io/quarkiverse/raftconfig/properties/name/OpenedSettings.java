@@ -1,0 +1,28 @@
+package io.quarkiverse.raftconfig.properties.name;
+
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings that an application has opened with {@code quarkus.raft-config.open}. Only its own properties can store them.
+ *
+ * @param application its name; null if it has none
+ * @param declared true for the names, without a profile, of the run-time settings below the opened prefixes
+ */
+public record OpenedSettings(@Nullable String application, Predicate<String> declared) {
+
+    public static final OpenedSettings NONE = new OpenedSettings(null, name -> false);
+
+    /** @param name as it is stored */
+    boolean include(String name) {
+        Name parsed = Name.of(name);
+        return application != null && application.equals(parsed.profile()) && declared.test(parsed.withoutProfile())
+                && SecuritySettings.mayBeOpened(name);
+    }
+
+    /** The own property for {@code name}, or {@code name} itself if there are no own properties. */
+    String own(String name) {
+        return application == null ? name : Name.withProfile(application, Name.of(name).withoutProfile());
+    }
+}

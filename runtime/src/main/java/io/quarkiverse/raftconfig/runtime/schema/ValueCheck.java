@@ -1,0 +1,36 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.properties.name.Passwords;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+
+/** The library of an extension must be able to parse the value of {@code setting}. */
+record ValueCheck(String setting, ExtensionStart.ValueRule rule, AffectedNames affected,
+        HypotheticalConfig config) implements StartupCheck {
+
+    @Override
+    public boolean combinesValues() {
+        return true;
+    }
+
+    @Override
+    public List<Violation> problems(HypotheticalState state, boolean quick) {
+        return config.showing(state, this::isAccepted) ? List.of()
+                : List.of(affected.violation(setting,
+                        (affected.isWritten(setting) ? "" : "changes " + PropertyName.printable(setting) + ", which then ")
+                                + "must be " + rule.expected()));
+    }
+
+    private boolean isAccepted() {
+        try {
+            String value = config.value(setting).getValue();
+            // A library may log what it can't parse.
+            return value == null || value.isEmpty() || rule.accepts().test(Passwords.replaced(value));
+        } catch (RuntimeException e) {
+            return false;
+        }
+    }
+}
