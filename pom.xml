@@ -68,7 +68,6 @@
         <eclipse-collections.version>13.0.0</eclipse-collections.version>
         <pcollections.version>4.0.2</pcollections.version>
         <openfeature.version>1.22.0</openfeature.version>
-        <json-logic.version>1.1.0</json-logic.version>
         <semver4j.version>5.8.0</semver4j.version>
         <jspecify.version>1.0.0</jspecify.version>
         <assertj.version>3.27.6</assertj.version>
@@ -218,11 +217,6 @@
                 <groupId>dev.openfeature</groupId>
                 <artifactId>sdk</artifactId>
                 <version>${openfeature.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.github.jamsesso</groupId>
-                <artifactId>json-logic-java</artifactId>
-                <version>${json-logic.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.semver4j</groupId>

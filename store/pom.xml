@@ -43,6 +43,11 @@
             <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config</artifactId>
         </dependency>
+        <!-- Checks the flags of followers. -->
+        <dependency>
+            <groupId>io.quarkiverse.raftconfig</groupId>
+            <artifactId>quarkus-raft-config-openfeature</artifactId>
+        </dependency>
         <dependency>
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-smallrye-health</artifactId>
@@ -60,10 +65,23 @@
             <artifactId>quarkus-oidc</artifactId>
         </dependency>
 
-        <!-- Makes Maven build it first. Only the build of the application uses it. -->
+        <!-- Makes Maven build them first. Only the build of the application uses them. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config-deployment</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.quarkiverse.raftconfig</groupId>
+            <artifactId>quarkus-raft-config-openfeature-deployment</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
             <scope>test</scope>

@@ -79,6 +79,7 @@
                     <systemPropertyVariables>
                         <console.app>${project.build.directory}/quarkus-app/quarkus-run.jar</console.app>
                         <console.store>${project.basedir}/../../store/target/quarkus-app/quarkus-run.jar</console.store>
+                        <console.orders>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</console.orders>
                         <console.directory>${project.build.directory}/clusters</console.directory>
                         <console.pictures>${console.pictures}</console.pictures>
                     </systemPropertyVariables>
@@ -102,10 +103,23 @@
                     <version>${playwright.version}</version>
                     <scope>test</scope>
                 </dependency>
-                <!-- Makes Maven build it first. -->
+                <!-- Makes Maven build them first. -->
                 <dependency>
                     <groupId>io.quarkiverse.raftconfig</groupId>
                     <artifactId>quarkus-raft-config-store</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-it-orders</artifactId>
                     <version>${project.version}</version>
                     <type>pom</type>
                     <scope>test</scope>

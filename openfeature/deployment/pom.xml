@@ -61,6 +61,7 @@
                     <!-- For FlagsOfMemberTest. -->
                     <environmentVariables>
                         <FLAGS_NEW_CHECKOUT>true</FLAGS_NEW_CHECKOUT>
+                        <FLAGS_REFUNDS>FALSE</FLAGS_REFUNDS>
                         <FLAGS_ALSO_IN_FILE>true</FLAGS_ALSO_IN_FILE>
                     </environmentVariables>
                 </configuration>

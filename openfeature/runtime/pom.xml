@@ -21,12 +21,7 @@
             <groupId>dev.openfeature</groupId>
             <artifactId>sdk</artifactId>
         </dependency>
-        <!-- Evaluates the rules of flags. -->
-        <dependency>
-            <groupId>io.github.jamsesso</groupId>
-            <artifactId>json-logic-java</artifactId>
-        </dependency>
-        <!-- Reads flags. json-logic-java needs it anyway. -->
+        <!-- Reads flags. -->
         <dependency>
             <groupId>com.google.code.gson</groupId>
             <artifactId>gson</artifactId>

@@ -610,6 +610,11 @@ public interface RaftConfigLog extends BasicLogger {
     void invalidFlag(String name, String problem);
 
     @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5376, value = "The default provider of OpenFeature is %s, and stays so. The injected Client and "
+            + "getClient(\"%s\") evaluate the flags of this extension. To use both, set a MultiProvider with the bean FlagProvider.")
+    void otherDefaultProvider(String provider, String domain);
+
+    @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5334, value = "%s: secret only because a mapping of this application declares a Secret. Nodes with another application "
             + "or version may not know that, and then store and show the value in CLEAR TEXT. Write it with secret=true, or add the name to "
             + "quarkus.raft-config.names.secret on all nodes. That setting replaces the default, so list your other secrets too.")

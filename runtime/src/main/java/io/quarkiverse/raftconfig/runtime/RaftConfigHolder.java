@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -8,6 +9,8 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
@@ -18,6 +21,8 @@ import io.quarkiverse.raftconfig.runtime.source.LiveValues;
  * outlives a reload of the application, so that a node that was left running can be stopped.
  */
 public final class RaftConfigHolder {
+    private static final long STALE_CHECK_MILLIS = 500;
+
     private static @Nullable EmbeddedNode running;
 
     private RaftConfigHolder() {
@@ -95,6 +100,27 @@ public final class RaftConfigHolder {
     /** For extensions that read properties themselves. Only available once the configuration is complete. */
     public static LiveValues liveValues() {
         return Objects.requireNonNull(running().configPhase(), "the configuration is not complete yet").liveValues();
+    }
+
+    /**
+     * On a follower, calls {@code listener} on the notifier thread: with true when no member confirms the values any more, and
+     * with false when one does again. Does nothing on a member.
+     */
+    public static void watchStaleness(Consumer<Boolean> listener) {
+        EmbeddedNode node = running();
+        if (node.node().isFollower()) {
+            watchStaleness(node, false, listener);
+        }
+    }
+
+    private static void watchStaleness(EmbeddedNode node, boolean wasStale, Consumer<Boolean> listener) {
+        boolean isStale = !node.status().caughtUp();
+        if (isStale != wasStale) {
+            node.onNotifier(() -> listener.accept(isStale));
+        }
+        // Confirmed values can't become stale sooner.
+        long millis = isStale ? STALE_CHECK_MILLIS : Math.max(0, Timing.AGE_MILLIS_MAX - node.ageMillis()) + 1;
+        Loop.unlessStopped(() -> node.later(Duration.ofMillis(millis), () -> watchStaleness(node, isStale, listener)));
     }
 
     /** The data directory of the running node; null if it has none, or a temporary one. */

@@ -31,6 +31,11 @@ public interface ApplicationChecks {
         return false;
     }
 
+    /** Why {@code value} is not a valid flag; null if it is one, or if this application can't check flags. */
+    default @Nullable String problemOfFlag(String value) {
+        return null;
+    }
+
     /** Whether {@code followers.settings} is set. */
     default boolean storesSettingsOfOthers() {
         return false;

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
@@ -17,6 +18,7 @@ import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -56,7 +58,19 @@ record Basis(PublishedState stored, Encryption encryption, Clocks now) {
         Set<String> withPasswords = write.concerned()
                 .filter(it -> it.value() != null && names.hasPassword(it.name(), it.value()))
                 .map(Change::name).collect(Collectors.toSet());
-        return markedIn(write).or(names::isSecret).or(name -> withPasswords.contains(InternalNames.propertyOf(name)));
+        return markedIn(write).or(secretNamesIn(write)).or(name -> withPasswords.contains(InternalNames.propertyOf(name)));
+    }
+
+    /** True for secret names, unless the stored and the new values are flags. A plan may keep the stored value. */
+    Predicate<String> secretNamesIn(Write write) {
+        NameRules names = encryption.names();
+        Set<String> withOtherValues = write.concerned()
+                .filter(it -> Flags.isName(it.name()) && !names.isReadableFlag(it.name(), it.value())).map(Change::name)
+                .collect(Collectors.toSet());
+        Predicate<String> staysFlag = name -> Flags.isName(name) && !withOtherValues.contains(name)
+                && names.isReadableFlag(name, null)
+                && Plans.withItsPlan(stored, name).stream().noneMatch(encryption::isSecret);
+        return name -> names.isSecret(name) && !staysFlag.test(InternalNames.propertyOf(name));
     }
 
     /** The names that are secret regardless of {@code names.secret}: by {@code secret=true}, or as they are stored. */

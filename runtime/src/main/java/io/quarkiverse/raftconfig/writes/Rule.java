@@ -22,7 +22,7 @@ enum Rule {
     NAMES,
     /** As {@link #NAMES}, and values have the types and constraints that the application declares. */
     TYPES,
-    /** As {@link #TYPES}, and a mapping has each name below its prefix. */
+    /** As {@link #TYPES}, a mapping has each name below its prefix, and a flag stays one. */
     NEW_VALUES,
     /** The caller may write the properties that the write turns out to change. */
     RIGHTS,

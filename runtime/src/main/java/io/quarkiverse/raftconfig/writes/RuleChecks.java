@@ -171,7 +171,7 @@ final class RuleChecks {
 
     /** The caller could read a value that was in clear text until now, so that one needs no {@code If-Match}. */
     private Predicate<Change> needingIfMatch(Write write, Basis basis) {
-        Predicate<String> wasSecret = basis.stored().encryptedNames().or(validator.names()::isSecret);
+        Predicate<String> wasSecret = basis.stored().encryptedNames().or(basis.secretNamesIn(write));
         Predicate<String> isNewSecret = basis.secretsIn(write).and(name -> basis.stored().find(name) == null);
         return change -> change.value() != null && wasSecret.or(isNewSecret).test(change.name());
     }

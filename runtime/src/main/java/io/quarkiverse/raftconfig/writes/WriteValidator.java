@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.writes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -14,6 +15,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.ClientHeader;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.properties.name.LogLevel;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -82,12 +84,24 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
     /** {@link Rule#NEW_VALUES}. */
     void checkNewValues(Write write, Basis basis) {
         check(write, basis, values::problems, IMPORT_VIOLATIONS_MAX);
+        checkFlags(write, basis);
+    }
+
+    private void checkFlags(Write write, Basis basis) {
+        List<Change> flags = write.changes().filter(it -> Flags.isName(it.name())).toList();
+        if (!flags.isEmpty()) {
+            Set<String> removed = flags.stream().filter(it -> it.value() == null).map(Change::name).collect(Collectors.toSet());
+            FlagChecks checks = new FlagChecks(values, basis.visible().table(), removed::contains);
+            List<Violation> violations = new ArrayList<>();
+            flags.forEach(it -> addIfAny(violations, it.name(), checks.problem(it)));
+            Rejections.refuse(violations.subList(0, Math.min(violations.size(), IMPORT_VIOLATIONS_MAX)));
+        }
     }
 
     private void check(Write write, Basis basis, BiFunction<String, String, List<String>> ofApplication, int violationsMax) {
         List<Violation> violations = new ArrayList<>();
-        Predicate<String> isSecret = name -> names().isSecret(name)
-                || basis.visible().get(name).filter(encryption::isSecret).isPresent();
+        Predicate<String> isSecret = name -> basis.visible().get(name).map(encryption::isSecret)
+                .orElseGet(() -> names().isSecret(name));
         for (Compare compare : write.transaction().compares()) {
             addIfAny(violations, compare.name(), PropertyName.problem(compare.name()));
             addIfAny(violations, compare.name(), expectationProblem(compare.name(), compare.expectation(), isSecret));

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.deployment.schema;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -50,7 +51,7 @@ public final class SchemaProcessor {
     SchemaBuildItem schema(ValidationPhaseBuildItem beans, List<ConfigMappingBuildItem> mappings,
             List<ConfigPropertiesBuildItem> classes, CombinedIndexBuildItem index, List<SettingBuildItem> settings,
             RaftConfigBuildTimeConfig config, Capabilities capabilities, StayingBeansBuildItem staying,
-            List<DeclaredPrefixBuildItem> prefixes, ConfigurationBuildItem configuration,
+            Optional<FlagsBuildItem> flags, ConfigurationBuildItem configuration,
             CurateOutcomeBuildItem application,
             BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
         ConstraintTexts constraints = new ConstraintTexts(index.getComputingIndex());
@@ -70,7 +71,7 @@ public final class SchemaProcessor {
             roots.add(new MappingRoot(it.getPrefix(), it.getConfigClass().getName(), true, List.of(it.getPrefix())));
             declarations.addAll(MappedDeclarations.ofClass(it.getConfigClass(), it.getPrefix(), constraints));
         }
-        prefixes.forEach(it -> declarations.add(it.declaration));
+        flags.ifPresent(it -> declarations.addAll(it.declarations(config.evaluateFlags())));
         declarations.addAll(CredentialsProcessor.declarations());
         Iterable<ConfigSource> sources = ConfigProvider.getConfig().getConfigSources();
         List<Declaration> ofSettings = SettingBuildItem.declarations(settings, sources);

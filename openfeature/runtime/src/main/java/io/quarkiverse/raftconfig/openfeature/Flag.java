@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 import dev.openfeature.sdk.EvaluationContext;
 import dev.openfeature.sdk.ImmutableMetadata;
-import io.github.jamsesso.jsonlogic.evaluator.JsonLogicEvaluationException;
 
 /**
  * A flag as flagd defines it. Nothing changes it after {@link FlagConverter} has made it.
@@ -21,7 +20,6 @@ public record Flag(boolean enabled, Map<String, Object> variants, @Nullable Stri
     public interface Targeting {
         /** The name of a variant; null for the default one. */
         @Nullable
-        String variant(String flagKey, @Nullable String targetingKey, EvaluationContext context)
-                throws JsonLogicEvaluationException;
+        String variant(String flagKey, @Nullable String targetingKey, EvaluationContext context);
     }
 }

@@ -3,10 +3,10 @@ package io.quarkiverse.raftconfig.openfeature;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.eclipse.microprofile.config.spi.Converter;
@@ -16,13 +16,12 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.openfeature.sdk.ImmutableMetadata;
+import io.quarkiverse.raftconfig.properties.name.Flags;
+import io.quarkiverse.raftconfig.properties.name.Typos;
 import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /** Reads {@code true}, {@code false}, a percentage, or a flag in the format of flagd. Messages never quote the text. */
 public final class FlagConverter implements Converter<Flag> {
-    private static final Pattern PERCENTAGE = Pattern.compile("(100(\\.00?)?|\\d\\d?(\\.\\d\\d?)?)%");
-    /** 100 % in hundredths of a percent. */
-    private static final int EVERYBODY = 10_000;
     private static final List<String> FIELDS = List.of("state", "variants", "defaultVariant", "targeting", "metadata",
             "$evaluators");
 
@@ -42,15 +41,27 @@ public final class FlagConverter implements Converter<Flag> {
         String value = text.strip();
         if (value.startsWith("{")) {
             return ofFlagd(Json.read(value, mistakes).getAsJsonObject(), mistakes);
-        } else if (value.equals("true") || value.equals("false")) {
-            return onOrOff(value.equals("true"), null);
         }
-        require(value.endsWith("%"), "expected true, false, a percentage such as 20%, or a JSON object in the format of flagd");
-        require(PERCENTAGE.matcher(value).matches(), "a percentage must be from 0% to 100%, with at most two decimals");
-        int share = new BigDecimal(value.replace("%", "")).movePointRight(2).intValueExact();
+        Boolean isOn = Flags.isOn(value);
+        if (isOn != null) {
+            return onOrOff(isOn, null);
+        }
+        Integer valid = Flags.share(value);
+        if (valid == null) {
+            throw invalid(whyNoPercentage(value));
+        }
+        int share = valid;
         // The same users as with the operator fractional, without the cost of a rule.
-        return onOrOff(share == EVERYBODY, (flagKey, targetingKey, context) -> targetingKey == null ? null
-                : Operators.bucket(flagKey + targetingKey, EVERYBODY) < share ? "on" : "off");
+        return onOrOff(share == Flags.EVERYBODY, (flagKey, targetingKey, context) -> targetingKey == null ? null
+                : FlagdOperators.bucket(flagKey + targetingKey, Flags.EVERYBODY) < share ? "on" : "off");
+    }
+
+    private static String whyNoPercentage(String value) {
+        BigDecimal percent = Flags.percent(value);
+        if (percent == null) {
+            return "expected true, false, a percentage such as 20%, or a JSON object in the format of flagd";
+        }
+        return percent.scale() > 2 ? "a percentage can have at most two decimals" : "a percentage must be from 0% to 100%";
     }
 
     private static Flag onOrOff(boolean byDefault, Flag.@Nullable Targeting targeting) {
@@ -58,8 +69,9 @@ public final class FlagConverter implements Converter<Flag> {
     }
 
     private static Flag ofFlagd(JsonObject json, Consumer<InvalidValue> mistakes) {
-        if (!FIELDS.containsAll(json.keySet())) {
-            mistakes.accept(invalid("it has an unknown field; expected only " + String.join(", ", FIELDS)));
+        if (!json.entrySet().stream().allMatch(it -> FIELDS.contains(it.getKey()) || isNote(it.getKey(), it.getValue()))) {
+            mistakes.accept(invalid("it has an unknown or misspelled field; expected " + String.join(", ", FIELDS)
+                    + ", and texts such as description"));
         }
         Object state = Json.plain(json.get("state"));
         boolean enabled = Objects.equals(state, "ENABLED");
@@ -69,8 +81,18 @@ public final class FlagConverter implements Converter<Flag> {
         require(defaultVariant == null || variants.containsKey(defaultVariant), "defaultVariant is not one of the variants");
         JsonObject rule = object(json, "targeting");
         return new Flag(enabled, variants, (String) defaultVariant,
-                rule.isEmpty() ? null : new RuleReader(variants.keySet(), object(json, "$evaluators"), mistakes).read(rule),
+                rule.isEmpty() ? null
+                        : new Rule(new RuleReader(variants.keySet(), object(json, "$evaluators"), mistakes).read(rule)),
                 metadata(object(json, "metadata")));
+    }
+
+    /** flagd ignores other fields, such as {@code description}. That must not hide a misspelled rule or default. */
+    private static boolean isNote(String field, JsonElement json) {
+        Object value = Json.plain(json);
+        String name = field.toLowerCase(Locale.ROOT);
+        return (value instanceof String || (value instanceof List<?> list && list.stream().allMatch(String.class::isInstance)))
+                && !name.startsWith("default") && !FIELDS.contains(name)
+                && Typos.nearest(name, FIELDS.stream(), it -> true) == null;
     }
 
     private static Map<String, Object> variants(JsonObject json) {

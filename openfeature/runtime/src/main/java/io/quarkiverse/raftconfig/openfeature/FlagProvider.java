@@ -16,17 +16,20 @@ import dev.openfeature.sdk.EvaluationContext;
 import dev.openfeature.sdk.EventProvider;
 import dev.openfeature.sdk.Metadata;
 import dev.openfeature.sdk.ProviderEvaluation;
+import dev.openfeature.sdk.ProviderEvent;
 import dev.openfeature.sdk.ProviderEventDetails;
 import dev.openfeature.sdk.Reason;
 import dev.openfeature.sdk.Value;
-import io.github.jamsesso.jsonlogic.evaluator.JsonLogicEvaluationException;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /** Evaluates flags from memory. Each flag is read once after it has changed, and fails alone. Thread-safe. */
 public final class FlagProvider extends EventProvider {
-    /** The name of a property is this and the key of its flag. */
-    public static final String PREFIX = "flags.";
+    /** Of the provider, and of the domain that always has it. */
+    public static final String NAME = "raft-config";
+    /** Above this, a double does not have all whole numbers. */
+    private static final double EXACT_MAX = 0x1p53;
 
     private final Supplier<@Nullable String> user;
     private volatile Map<String, Definition> definitions = Map.of();
@@ -63,6 +66,21 @@ public final class FlagProvider extends EventProvider {
         }
     }
 
+    /** Waits for the event, because the SDK could reorder two of them. */
+    void reportStaleness(boolean isStale) {
+        emit(isStale ? ProviderEvent.PROVIDER_STALE : ProviderEvent.PROVIDER_READY, ProviderEventDetails.builder()
+                .message(isStale ? "no member confirms the flags; they have their last known values" : null).build()).await();
+    }
+
+    /** Does nothing. OpenFeature calls this when it replaces a provider, but a {@code MultiProvider} may still use this one. */
+    @Override
+    public void shutdown() {
+    }
+
+    void close() {
+        super.shutdown();
+    }
+
     private static Definition read(String key, String text) {
         List<InvalidValue> problems = new ArrayList<>();
         Flag flag = null;
@@ -73,7 +91,7 @@ public final class FlagProvider extends EventProvider {
         }
         String problem = problems.isEmpty() ? null : problems.get(0).getMessage();
         if (problem != null) {
-            RaftConfigLog.LOG.invalidFlag(PREFIX + key, problem);
+            RaftConfigLog.LOG.invalidFlag(Flags.PREFIX + key, problem);
         }
         return new Definition(text, flag, problem);
     }
@@ -94,13 +112,7 @@ public final class FlagProvider extends EventProvider {
             return result.reason(Reason.DISABLED.name()).build();
         }
         Flag.Targeting targeting = flag.targeting();
-        String match;
-        try {
-            match = targeting == null ? null : targeting.variant(key, targetingKey(context), context);
-        } catch (JsonLogicEvaluationException e) {
-            // Its message may quote the flag.
-            return error(ErrorCode.GENERAL, key, "has a rule that can't be evaluated with this context");
-        }
+        String match = targeting == null ? null : targeting.variant(key, targetingKey(context), context);
         String variant = match != null ? match : flag.defaultVariant();
         if (variant == null) {
             return result.reason(Reason.DEFAULT.name()).build();
@@ -120,12 +132,12 @@ public final class FlagProvider extends EventProvider {
 
     /** The client adds the default value of the caller. */
     private static <T> ProviderEvaluation<T> error(ErrorCode code, String key, @Nullable String problem) {
-        return ProviderEvaluation.<T> builder().errorCode(code).errorMessage(PREFIX + key + " " + problem).build();
+        return ProviderEvaluation.<T> builder().errorCode(code).errorMessage(Flags.PREFIX + key + " " + problem).build();
     }
 
     @Override
     public Metadata getMetadata() {
-        return () -> "raft-config";
+        return () -> NAME;
     }
 
     @Override
@@ -140,13 +152,22 @@ public final class FlagProvider extends EventProvider {
 
     @Override
     public ProviderEvaluation<Integer> getIntegerEvaluation(String key, Integer fallback, EvaluationContext context) {
-        return evaluate(key, fallback, context, it -> it instanceof Integer value ? value : null);
+        return evaluate(key, fallback, context, it -> {
+            Long whole = whole(it);
+            return whole != null && whole.intValue() == whole ? whole.intValue() : null;
+        });
     }
 
     @Override
     public ProviderEvaluation<Long> getLongEvaluation(String key, Long fallback, EvaluationContext context) {
         return evaluate(key, fallback, context,
-                it -> it instanceof Integer || it instanceof Long ? ((Number) it).longValue() : null);
+                FlagProvider::whole);
+    }
+
+    /** Also for {@code 10.0}; null if {@code value} would have to be rounded. */
+    private static @Nullable Long whole(Object value) {
+        boolean isRounded = value instanceof Double real && (real % 1 != 0 || Math.abs(real) >= EXACT_MAX);
+        return value instanceof Number number && !isRounded ? number.longValue() : null;
     }
 
     @Override

@@ -1,54 +1,73 @@
 package io.quarkiverse.raftconfig.openfeature;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
 
-import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
-import org.jspecify.annotations.Nullable;
 
 import dev.openfeature.sdk.Client;
+import dev.openfeature.sdk.FeatureProvider;
+import dev.openfeature.sdk.NoOpProvider;
 import dev.openfeature.sdk.OpenFeatureAPI;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
-import io.quarkus.arc.Arc;
 import io.quarkus.arc.DefaultBean;
-import io.quarkus.arc.ManagedContext;
-import io.quarkus.runtime.BlockingOperationNotAllowedException;
 import io.quarkus.runtime.Startup;
-import io.quarkus.security.identity.CurrentIdentityAssociation;
-import io.quarkus.security.identity.SecurityIdentity;
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.SmallRyeConfig;
 
-/** Makes {@link FlagProvider} the default provider of OpenFeature while the application runs. */
+/** Feeds {@link FlagProvider} while the application runs, and registers it with OpenFeature. */
 @Singleton
 @Startup(Interceptor.Priority.PLATFORM_BEFORE)
 public class OpenFeatureBeans {
+
+    /** Among names that differ only by quotes, as among the values of one name. The last step only makes it definite. */
+    private static final BinaryOperator<ConfigValue> WINNER = BinaryOperator.maxBy(Comparator
+            .comparingInt(ConfigValue::getConfigSourceOrdinal).thenComparing(value -> value.getProfile() != null)
+            .thenComparing(ConfigValue::getName));
+
     private final OpenFeatureAPI api = OpenFeatureAPI.getInstance();
     private final FlagProvider provider;
+    private boolean isDefault;
     private boolean stopped;
 
-    OpenFeatureBeans(Instance<CurrentIdentityAssociation> security) {
-        CurrentIdentityAssociation identities = security.isResolvable() ? security.get() : null;
-        ManagedContext request = Arc.container().requestContext();
-        provider = new FlagProvider(() -> identities != null && request.isActive() ? user(identities) : null);
+    OpenFeatureBeans(FlagProvider provider) {
+        this.provider = provider;
     }
 
     @PostConstruct
     void start() {
-        Config config = ConfigProvider.getConfig();
+        SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
         if (RaftConfigHolder.isRunning()) {
-            RaftConfigHolder.liveValues().keepReading(FlagProvider.PREFIX, () -> read(config));
+            RaftConfigHolder.liveValues().keepReading(Flags.PREFIX, () -> read(config));
+            register();
+            RaftConfigHolder.watchStaleness(this::reportStaleness);
         } else {
             read(config);
+            register();
         }
-        api.setProviderAndWait(provider);
+    }
+
+    /** The domain keeps its events and its state, also after the application has set another default. */
+    private void register() {
+        api.setProviderAndWait(FlagProvider.NAME, provider);
+        FeatureProvider other = api.getProvider();
+        isDefault = other instanceof NoOpProvider;
+        if (isDefault) {
+            api.setProviderAndWait(provider);
+        } else {
+            RaftConfigLog.LOG.otherDefaultProvider(other.getClass().getName(), FlagProvider.NAME);
+        }
     }
 
     /** The node stops later, and may still see a change. */
@@ -56,6 +75,7 @@ public class OpenFeatureBeans {
     synchronized void stop() {
         stopped = true;
         api.shutdown();
+        provider.close();
     }
 
     /** Has a proxy, so beans that are created before the node has started can inject it. */
@@ -63,30 +83,29 @@ public class OpenFeatureBeans {
     @DefaultBean
     @ApplicationScoped
     Client client() {
-        return api.getClient();
+        return isDefault ? api.getClient() : api.getClient(FlagProvider.NAME);
     }
 
-    private synchronized void read(Config config) {
+    private synchronized void reportStaleness(boolean isStale) {
+        if (!stopped) {
+            provider.reportStaleness(isStale);
+        }
+    }
+
+    private synchronized void read(SmallRyeConfig config) {
         if (stopped) {
             return;
         }
-        Map<String, String> texts = new HashMap<>();
+        Map<String, ConfigValue> values = new HashMap<>();
         for (String name : config.getPropertyNames()) {
-            String text = name.startsWith(FlagProvider.PREFIX) ? config.getConfigValue(name).getValue() : null;
-            if (text != null && !text.isEmpty()) {
-                texts.put(name.substring(FlagProvider.PREFIX.length()), text);
+            ConfigValue value = name.startsWith(Flags.PREFIX) ? config.getConfigValue(name) : null;
+            if (value != null && value.getValue() != null) {
+                values.merge(Flags.keyOf(name), value, WINNER);
             }
         }
+        Map<String, String> texts = new HashMap<>();
+        values.forEach((key, value) -> texts.put(key, value.getValue()));
+        texts.values().removeIf(String::isEmpty);
         provider.update(texts);
-    }
-
-    private static @Nullable String user(CurrentIdentityAssociation identities) {
-        try {
-            SecurityIdentity identity = identities.getIdentity();
-            return identity == null || identity.isAnonymous() ? null : identity.getPrincipal().getName();
-        } catch (BlockingOperationNotAllowedException e) {
-            // Without proactive authentication nobody has logged in yet, and an event loop can't wait for that.
-            return null;
-        }
     }
 }

@@ -1,156 +1,200 @@
 package io.quarkiverse.raftconfig.openfeature;
 
-import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
+import static java.util.Map.entry;
+import static java.util.stream.Collectors.toList;
+
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.BiPredicate;
+import java.util.function.BiFunction;
+import java.util.function.DoubleBinaryOperator;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
-import org.apache.commons.codec.digest.MurmurHash3;
 import org.jspecify.annotations.Nullable;
-import org.semver4j.Semver;
-
-import io.github.jamsesso.jsonlogic.ast.JsonLogicArray;
-import io.github.jamsesso.jsonlogic.evaluator.JsonLogicEvaluationException;
-import io.github.jamsesso.jsonlogic.evaluator.JsonLogicEvaluator;
-import io.github.jamsesso.jsonlogic.evaluator.JsonLogicExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.AllExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.ArrayHasExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.EqualityExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.FilterExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.IfExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.InExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.InequalityExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.LogicExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.MapExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.MathExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.MergeExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.MissingExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.NotExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.NumericComparisonExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.ReduceExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.StrictEqualityExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.StrictInequalityExpression;
-import io.github.jamsesso.jsonlogic.evaluator.expressions.SubstringExpression;
 
 /**
- * The operators of JsonLogic, and the four that flagd adds. These four return null for arguments that they can't use.
- * {@code log} is left out: it would print the attributes of users.
+ * The operators of JsonLogic, with the answers of json-logic-js. {@code log} is left out: it would print attributes of users.
  */
 final class Operators {
-    static final Map<String, JsonLogicExpression> ALL = Stream.<JsonLogicExpression> of(
-            IfExpression.IF, LogicExpression.AND, LogicExpression.OR, NotExpression.SINGLE, NotExpression.DOUBLE,
-            EqualityExpression.INSTANCE, InequalityExpression.INSTANCE,
-            StrictEqualityExpression.INSTANCE, StrictInequalityExpression.INSTANCE,
-            NumericComparisonExpression.GT, NumericComparisonExpression.GTE,
-            NumericComparisonExpression.LT, NumericComparisonExpression.LTE,
-            MathExpression.ADD, MathExpression.SUBTRACT, MathExpression.MULTIPLY, MathExpression.DIVIDE,
-            MathExpression.MODULO, MathExpression.MIN, MathExpression.MAX,
-            MapExpression.INSTANCE, FilterExpression.INSTANCE, ReduceExpression.INSTANCE, MergeExpression.INSTANCE,
-            AllExpression.INSTANCE, ArrayHasExpression.SOME, ArrayHasExpression.NONE, InExpression.INSTANCE,
-            SubstringExpression.INSTANCE, MissingExpression.ALL, MissingExpression.SOME,
-            // That of the library throws for a missing attribute, and writes a large id as 1.2345678E7.
-            new Operator("cat", arguments -> arguments.stream().map(Operators::text).collect(Collectors.joining())),
-            new Fractional("fractional"),
-            new Operator("sem_ver", arguments -> arguments.size() == 3 ? compareVersions(arguments) : null),
-            ofStrings("starts_with", String::startsWith), ofStrings("ends_with", String::endsWith))
-            .collect(Collectors.toUnmodifiableMap(JsonLogicExpression::key, Function.identity()));
 
-    static final Map<String, BiPredicate<Semver, Semver>> COMPARISONS = Map.of(
-            "=", (a, b) -> a.compareTo(b) == 0, "!=", (a, b) -> a.compareTo(b) != 0,
-            "<", (a, b) -> a.compareTo(b) < 0, "<=", (a, b) -> a.compareTo(b) <= 0,
-            ">", (a, b) -> a.compareTo(b) > 0, ">=", (a, b) -> a.compareTo(b) >= 0,
-            "^", (a, b) -> a.getMajor() == b.getMajor(),
-            "~", (a, b) -> a.getMajor() == b.getMajor() && a.getMinor() == b.getMinor());
+    private static final int ANY = Integer.MAX_VALUE;
 
-    private static final Pattern PARTIAL_VERSION = Pattern.compile("\\d+(\\.\\d+)?");
-    /** Versions come from clients, and the regular expression of the library recurses for each part. */
-    private static final int VERSION_LENGTH_MAX = 256;
+    static final Map<String, Operator> ALL = Map.ofEntries(
+            entry("var", new Operator(0, 2, call -> Variables.read(call.data, call.value(0), call.value(1)))),
+            entry("missing", new Operator(1, ANY, call -> Variables.missing(call.data, call.values()))),
+            entry("missing_some", new Operator(2, 2, call -> Variables.missingSome(call.data, call.number(0), call.value(1)))),
+
+            entry("if", new Operator(1, ANY, Operators::choose)),
+            entry("?:", new Operator(1, ANY, Operators::choose)),
+            entry("and", new Operator(1, ANY, call -> firstThatIs(false, call))),
+            entry("or", new Operator(1, ANY, call -> firstThatIs(true, call))),
+            entry("!", new Operator(1, 1, call -> !JavaScript.isTruthy(call.value(0)))),
+            entry("!!", new Operator(1, 1, call -> JavaScript.isTruthy(call.value(0)))),
+
+            entry("==", binary(JavaScript::areEqual)),
+            entry("!=", binary((a, b) -> !JavaScript.areEqual(a, b))),
+            entry("===", binary(JavaScript::areSame)),
+            entry("!==", binary((a, b) -> !JavaScript.areSame(a, b))),
+            entry("<", between(order -> order < 0)),
+            entry("<=", between(order -> order <= 0)),
+            entry(">", binary((a, b) -> JavaScript.areOrdered(a, b, order -> order > 0))),
+            entry(">=", binary((a, b) -> JavaScript.areOrdered(a, b, order -> order >= 0))),
+
+            entry("+", new Operator(1, ANY, call -> fold(0.0, call.values(), Double::sum))),
+            entry("*", new Operator(1, ANY, Operators::product)),
+            entry("-", new Operator(1, 2, call -> call.count() < 2 ? -call.number(0) : call.number(0) - call.number(1))),
+            entry("/", new Operator(2, 2, call -> call.number(0) / call.number(1))),
+            entry("%", new Operator(2, 2, call -> call.number(0) % call.number(1))),
+            entry("min", extreme(Double.POSITIVE_INFINITY, Math::min)),
+            entry("max", extreme(Double.NEGATIVE_INFINITY, Math::max)),
+
+            entry("in", binary(Operators::isIn)),
+            entry("cat", new Operator(1, ANY, call -> JavaScript.join(call.values(), ""))),
+            entry("substr", new Operator(2, 3, Operators::substring)),
+
+            // Stream.toList() shares one empty list, which would be equal to itself.
+            entry("merge", new Operator(1, ANY, call -> call.values().stream()
+                    .flatMap(it -> it instanceof List<?> list ? list.stream() : Stream.of(it)).collect(toList()))),
+            entry("map", new Operator(2, 2, call -> call.elements().stream().map(call::forElement).collect(toList()))),
+            entry("filter", new Operator(2, 2, call -> call.elements().stream().filter(call::holdsFor).collect(toList()))),
+            entry("reduce", new Operator(2, 3, Operators::reduce)),
+            entry("all", new Operator(2, 2, Operators::holdsForAll)),
+            entry("some", new Operator(2, 2, call -> call.elements().stream().anyMatch(call::holdsFor))),
+            entry("none", new Operator(2, 2, call -> call.elements().stream().noneMatch(call::holdsFor))),
+
+            entry("sem_ver", new Operator(3, 3, call -> FlagdOperators.compareVersions(call.values()))),
+            entry("starts_with", new Operator(2, 2, call -> FlagdOperators.ofTexts(call.values(), String::startsWith))),
+            entry("ends_with", new Operator(2, 2, call -> FlagdOperators.ofTexts(call.values(), String::endsWith))),
+            entry("fractional", new Operator(1, ANY, call -> FlagdOperators.fractional(call.values()))));
 
     private Operators() {
     }
 
-    private record Operator(String key, Function<List<Object>, @Nullable Object> function) implements JsonLogicExpression {
-        @Override
-        public @Nullable Object evaluate(JsonLogicEvaluator evaluator, JsonLogicArray arguments, Object data, String path)
-                throws JsonLogicEvaluationException {
-            return function.apply(evaluator.evaluate(arguments, data, path));
+    /** A write with fewer or more arguments is rejected. In a stored flag, a missing argument is null. */
+    record Operator(int argumentsMin, int argumentsMax, Function<Call, @Nullable Object> function) {
+        Expression with(List<Expression> arguments) {
+            return data -> function.apply(new Call(arguments, data));
         }
     }
 
-    private record Fractional(String key) implements JsonLogicExpression {
-        @Override
-        public @Nullable Object evaluate(JsonLogicEvaluator evaluator, JsonLogicArray arguments, Object data, String path)
-                throws JsonLogicEvaluationException {
-            // Decided before the evaluation: a list from the context must not become a share.
-            boolean hasSeed = !arguments.isEmpty() && !(arguments.get(0) instanceof JsonLogicArray);
-            return fractional(evaluator.evaluate(arguments, data, path), hasSeed, data);
+    /** One evaluation of an operator. An argument is evaluated when the operator asks for it. */
+    record Call(List<Expression> arguments, @Nullable Object data) {
+        int count() {
+            return arguments.size();
+        }
+
+        @Nullable
+        Object value(int index) {
+            return index < count() ? arguments.get(index).evaluate(data) : null;
+        }
+
+        double number(int index) {
+            return JavaScript.number(value(index));
+        }
+
+        List<@Nullable Object> values() {
+            List<@Nullable Object> values = new ArrayList<>(count());
+            arguments.forEach(it -> values.add(it.evaluate(data)));
+            return values;
+        }
+
+        /** The first argument; empty if it is not a list. */
+        List<?> elements() {
+            return value(0) instanceof List<?> list ? list : List.of();
+        }
+
+        /** The second argument, with {@code element} as its data. */
+        @Nullable
+        Object forElement(@Nullable Object element) {
+            return count() < 2 ? null : arguments.get(1).evaluate(element);
+        }
+
+        boolean holdsFor(@Nullable Object element) {
+            return JavaScript.isTruthy(forElement(element));
         }
     }
 
-    /**
-     * From 0 to {@code total - 1}, as flagd's {@code fractional-v2}. Any change of this would move users to other variants,
-     * and instances would disagree during an update.
-     */
-    static long bucket(String seed, long total) {
-        return (Integer.toUnsignedLong(MurmurHash3.hash32x86(seed.getBytes(StandardCharsets.UTF_8))) * total) >>> 32;
+    private static Operator binary(BiFunction<@Nullable Object, @Nullable Object, Object> function) {
+        return new Operator(2, 2, call -> function.apply(call.value(0), call.value(1)));
     }
 
-    private static @Nullable Object fractional(List<Object> arguments, boolean hasSeed, Object data) {
-        Object seed = hasSeed ? arguments.get(0) : defaultSeed(data);
-        List<List<?>> shares = arguments.stream().skip(hasSeed ? 1 : 0).<List<?>> map(it -> (List<?>) it).toList();
-        long total = shares.stream().mapToLong(Operators::weight).sum();
-        if (seed instanceof String text && total <= Integer.MAX_VALUE) {
-            long rest = bucket(text, total);
-            for (List<?> share : shares) {
-                rest -= weight(share);
-                if (rest < 0) {
-                    return share.get(0);
-                }
+    private static Operator between(IntPredicate order) {
+        return new Operator(2, 3, call -> {
+            Object middle = call.value(1);
+            return JavaScript.areOrdered(call.value(0), middle, order)
+                    && (call.count() < 3 || JavaScript.areOrdered(middle, call.value(2), order));
+        });
+    }
+
+    private static Operator extreme(double ofNone, DoubleBinaryOperator choice) {
+        return new Operator(1, ANY, call -> call.values().stream().mapToDouble(JavaScript::number).reduce(ofNone, choice));
+    }
+
+    private static @Nullable Object choose(Call call) {
+        int next = 0;
+        while (next + 1 < call.count()) {
+            if (JavaScript.isTruthy(call.value(next))) {
+                return call.value(next + 1);
+            }
+            next += 2;
+        }
+        return call.value(next);
+    }
+
+    /** The last argument if none is. */
+    private static @Nullable Object firstThatIs(boolean truthy, Call call) {
+        Object value = null;
+        for (int i = 0; i < call.count(); i++) {
+            value = call.value(i);
+            if (JavaScript.isTruthy(value) == truthy) {
+                break;
             }
         }
-        return null;
+        return value;
     }
 
-    private static @Nullable String defaultSeed(Object data) {
-        return data instanceof Map<?, ?> variables && variables.get("$flagd") instanceof Map<?, ?> flagd
-                && variables.get("targetingKey") instanceof String targetingKey ? flagd.get("flagKey") + targetingKey : null;
+    /** A single factor is returned as it is, even if it is not a number. */
+    private static @Nullable Object product(Call call) {
+        return call.count() == 0 ? null : fold(call.value(0), call.values().subList(1, call.count()), (a, b) -> a * b);
     }
 
-    private static long weight(List<?> share) {
-        return share.size() < 2 ? 1 : share.get(1) instanceof Number weight ? Math.max(0, weight.intValue()) : 0;
-    }
-
-    private static @Nullable Boolean compareVersions(List<Object> arguments) {
-        Semver left = version(text(arguments.get(0)));
-        BiPredicate<Semver, Semver> comparison = COMPARISONS.get(text(arguments.get(1)));
-        Semver right = version(text(arguments.get(2)));
-        return (left == null || comparison == null || right == null) ? null : comparison.test(left, right);
-    }
-
-    /** Also reads {@code v1.2}; null for other text that is not a semantic version. */
-    static @Nullable Semver version(String text) {
-        String version = text.startsWith("v") || text.startsWith("V") ? text.substring(1) : text;
-        if (PARTIAL_VERSION.matcher(version).matches()) {
-            version += version.contains(".") ? ".0" : ".0.0";
+    private static @Nullable Object fold(@Nullable Object first, List<?> others, DoubleBinaryOperator step) {
+        Object result = first;
+        for (Object other : others) {
+            result = step.applyAsDouble(JavaScript.leadingNumber(result), JavaScript.leadingNumber(other));
         }
-        return version.length() > VERSION_LENGTH_MAX ? null : Semver.parse(version);
+        return result;
     }
 
-    private static Operator ofStrings(String key, BiPredicate<String, String> condition) {
-        return new Operator(key, arguments -> (arguments.size() == 2 && arguments.get(0) instanceof String whole
-                && arguments.get(1) instanceof String part) ? condition.test(whole, part) : null);
+    private static boolean isIn(@Nullable Object part, @Nullable Object whole) {
+        return whole instanceof List<?> list ? list.stream().anyMatch(it -> JavaScript.areSame(part, it))
+                : whole instanceof String text && !text.isEmpty() && text.contains(JavaScript.text(part));
     }
 
-    /** All numbers of a rule are doubles, but 1 must not become {@code 1.0}. Empty for null. */
-    static String text(@Nullable Object value) {
-        return value instanceof Double number && Double.isFinite(number)
-                ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
-                : Objects.toString(value, "");
+    /** A negative length leaves out that many characters at the end. */
+    private static String substring(Call call) {
+        String rest = JavaScript.substring(JavaScript.text(call.value(0)), call.number(1), Double.POSITIVE_INFINITY);
+        double length = call.count() < 3 ? rest.length() : call.number(2);
+        return JavaScript.substring(rest, 0, length < 0 ? rest.length() + length : length);
+    }
+
+    private static @Nullable Object reduce(Call call) {
+        Object accumulator = call.value(2);
+        for (Object element : call.elements()) {
+            Map<String, @Nullable Object> step = new HashMap<>();
+            step.put("current", element);
+            step.put("accumulator", accumulator);
+            accumulator = call.forElement(step);
+        }
+        return accumulator;
+    }
+
+    /** False for an empty list. */
+    private static boolean holdsForAll(Call call) {
+        List<?> elements = call.elements();
+        return !elements.isEmpty() && elements.stream().allMatch(call::holdsFor);
     }
 }

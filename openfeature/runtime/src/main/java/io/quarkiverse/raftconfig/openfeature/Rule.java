@@ -1,43 +1,26 @@
 package io.quarkiverse.raftconfig.openfeature;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 import dev.openfeature.sdk.EvaluationContext;
 import dev.openfeature.sdk.Structure;
 import dev.openfeature.sdk.Value;
-import io.github.jamsesso.jsonlogic.ast.JsonLogicArray;
-import io.github.jamsesso.jsonlogic.ast.JsonLogicNode;
-import io.github.jamsesso.jsonlogic.evaluator.JsonLogicEvaluationException;
-import io.github.jamsesso.jsonlogic.evaluator.JsonLogicEvaluator;
 
 /** Targeting by JsonLogic, with the variables that flagd provides. */
-record Rule(JsonLogicNode root) implements Flag.Targeting {
-    private static final JsonLogicEvaluator EVALUATOR = new JsonLogicEvaluator(Operators.ALL) {
-        /** The library would format a path for each element, also of a list of a thousand tenants. */
-        @Override
-        public List<Object> evaluate(JsonLogicArray array, Object data, String path) throws JsonLogicEvaluationException {
-            List<Object> values = new ArrayList<>(array.size());
-            for (JsonLogicNode element : array) {
-                values.add(evaluate(element, data, path));
-            }
-            return values;
-        }
-    };
+record Rule(Expression root) implements Flag.Targeting {
 
     @Override
-    public @Nullable String variant(String flagKey, @Nullable String targetingKey, EvaluationContext context)
-            throws JsonLogicEvaluationException {
+    public @Nullable String variant(String flagKey, @Nullable String targetingKey, EvaluationContext context) {
         Map<String, @Nullable Object> data = attributes(context);
         data.put("targetingKey", targetingKey);
-        data.put("$flagd", Map.of("flagKey", flagKey, "timestamp", Instant.now().getEpochSecond()));
-        Object result = EVALUATOR.evaluate(root, data, "");
-        return result == null ? null : Operators.text(result);
+        data.put("$flagd", Map.of("flagKey", flagKey, "timestamp", (double) Instant.now().getEpochSecond()));
+        Object result = root.evaluate(data);
+        return result == null ? null : JavaScript.text(result);
     }
 
     /** {@link Structure#asObjectMap} throws for a {@code Long}. */
@@ -53,8 +36,9 @@ record Rule(JsonLogicNode root) implements Flag.Targeting {
         } else if (value.isStructure()) {
             return attributes(value.asStructure());
         } else if (value.isList()) {
-            return value.asList().stream().map(Rule::plain).toList();
+            return value.asList().stream().map(Rule::plain).collect(Collectors.toList());
         }
-        return JsonLogicEvaluator.transform(value.isInstant() ? value.asInstant().getEpochSecond() : value.asObject());
+        Object single = value.isInstant() ? value.asInstant().getEpochSecond() : value.asObject();
+        return single instanceof Number number ? (Object) number.doubleValue() : single;
     }
 }

@@ -1,28 +1,18 @@
 package io.quarkiverse.raftconfig.openfeature;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 
-import io.github.jamsesso.jsonlogic.JsonLogic;
-import io.github.jamsesso.jsonlogic.ast.JsonLogicArray;
-import io.github.jamsesso.jsonlogic.ast.JsonLogicBoolean;
-import io.github.jamsesso.jsonlogic.ast.JsonLogicNode;
-import io.github.jamsesso.jsonlogic.ast.JsonLogicNull;
-import io.github.jamsesso.jsonlogic.ast.JsonLogicNumber;
-import io.github.jamsesso.jsonlogic.ast.JsonLogicOperation;
-import io.github.jamsesso.jsonlogic.ast.JsonLogicString;
-import io.github.jamsesso.jsonlogic.ast.JsonLogicVariable;
+import io.quarkiverse.raftconfig.openfeature.Expression.Constant;
 import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /**
@@ -30,35 +20,47 @@ import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
  * {@code targeting.if[1]}, so it reveals no text of the flag.
  */
 final class RuleReader {
+
     private static final Set<String> CONDITIONS = Set.of("==", "===", "!=", "!==", "!", "!!", "<", "<=", ">", ">=", "in", "all",
             "some", "none", "sem_ver", "starts_with", "ends_with");
+    /** They evaluate their second argument for each element of the first. */
+    private static final Set<String> LOOPS = Set.of("map", "filter", "reduce", "all", "some", "none");
 
     private final Set<String> variants;
     private final JsonObject evaluators;
     private final Consumer<InvalidValue> mistakes;
     /** Otherwise many references to a large evaluator would multiply its size. */
-    private final Map<Reference, JsonLogicNode> resolved = new HashMap<>();
+    private final Map<Reference, Expression> resolved = new HashMap<>();
 
-    private record Reference(String name, Returned returned) {
+    private record Reference(String name, Use use) {
     }
 
-    /** Which values of an expression become the name of the variant: those that JsonLogic counts as true, or as false. */
-    private record Returned(boolean ifTruthy, boolean ifFalsy) {
-        static final Returned ALWAYS = new Returned(true, true);
-        static final Returned NEVER = new Returned(false, false);
+    /**
+     * What becomes of the value of an expression, and what it reads.
+     *
+     * @param returnedIfTruthy whether a value that JsonLogic counts as true becomes the name of the variant
+     * @param readsContext false within a loop
+     */
+    private record Use(boolean returnedIfTruthy, boolean returnedIfFalsy, boolean readsContext) {
 
-        boolean includes(@Nullable Object value) {
-            return JsonLogic.truthy(value) ? ifTruthy : ifFalsy;
+        static final Use RESULT = new Use(true, true, true);
+
+        boolean returns(@Nullable Object value) {
+            return JavaScript.isTruthy(value) ? returnedIfTruthy : returnedIfFalsy;
         }
 
-        Returned ofArgument(String operator, int index, int count) {
+        Use inner() {
+            return new Use(false, false, readsContext);
+        }
+
+        Use ofArgument(String operator, int index, int count) {
             boolean isLast = index == count - 1;
             return switch (operator) {
-                case "if" -> index % 2 == 1 || isLast ? this : NEVER;
-                case "or" -> isLast ? this : new Returned(ifTruthy, false);
-                case "and" -> isLast ? this : new Returned(false, ifFalsy);
-                case "var" -> index == 1 ? this : NEVER;
-                default -> NEVER;
+                case "if", "?:" -> index % 2 == 1 || isLast ? this : inner();
+                case "or" -> isLast ? this : new Use(returnedIfTruthy, false, readsContext);
+                case "and" -> isLast ? this : new Use(false, returnedIfFalsy, readsContext);
+                case "var" -> index == 1 ? this : inner();
+                default -> index == 1 && LOOPS.contains(operator) ? new Use(false, false, false) : inner();
             };
         }
     }
@@ -70,118 +72,108 @@ final class RuleReader {
         this.mistakes = mistakes;
     }
 
-    Flag.Targeting read(JsonObject targeting) {
-        return new Rule(node(targeting, "targeting", Returned.ALWAYS));
+    Expression read(JsonElement targeting) {
+        return expression(targeting, "targeting", Use.RESULT);
     }
 
-    private JsonLogicNode node(JsonElement json, String path, Returned returned) {
-        if (json.isJsonNull()) {
-            return JsonLogicNull.NULL;
-        } else if (json instanceof JsonObject object) {
+    private Expression expression(JsonElement json, String path, Use use) {
+        if (json instanceof JsonObject object) {
             FlagConverter.require(object.size() == 1, path + " must have exactly one operator");
             String operator = object.keySet().iterator().next();
-            return operator.equals("$ref") ? reference(object.get(operator), path, returned)
-                    : operation(operator, elements(object.get(operator)), path, returned);
+            return operator.equals("$ref") ? reference(object.get(operator), path, use)
+                    : operation(operator, elements(object.get(operator)), path, use);
         }
-        expect(isAllowed(Json.plain(json), returned), path + " is not one of the variants");
-        if (json instanceof JsonPrimitive value) {
-            return value.isString() ? new JsonLogicString(value.getAsString())
-                    : value.isNumber() ? new JsonLogicNumber(value.getAsDouble()) : new JsonLogicBoolean(value.getAsBoolean());
-        }
-        return array(elements(json), (element, i) -> node(element, path + "[" + i + "]", Returned.NEVER));
+        Object value = Json.plain(json) instanceof Number number ? (Object) number.doubleValue() : Json.plain(json);
+        expect(value == null || isAllowed(value, use), path + " is not one of the variants");
+        return json.isJsonArray() ? list(elements(json), path, use.inner(), use.inner()) : new Constant(value);
     }
 
-    private JsonLogicNode reference(JsonElement name, String path, Returned returned) {
+    private Expression list(List<JsonElement> json, String path, Use ofFirst, Use ofOthers) {
+        List<Expression> elements = new ArrayList<>();
+        for (int i = 0; i < json.size(); i++) {
+            elements.add(expression(json.get(i), path + "[" + i + "]", i == 0 ? ofFirst : ofOthers));
+        }
+        Expression list = data -> new Operators.Call(elements, data).values();
+        // A list of a thousand tenants is built once.
+        return elements.stream().allMatch(Constant.class::isInstance) ? new Constant(list.evaluate(null)) : list;
+    }
+
+    private Expression reference(JsonElement name, String path, Use use) {
         FlagConverter.require(!path.contains("$ref"), path + " is in an evaluator, and so can't refer to one");
         FlagConverter.require(name.isJsonPrimitive() && evaluators.has(name.getAsString()),
                 path + " refers to a rule that is not in the $evaluators of this flag");
-        return resolved.computeIfAbsent(new Reference(name.getAsString(), returned),
-                it -> node(evaluators.get(it.name()), path + ".$ref", it.returned()));
+        return resolved.computeIfAbsent(new Reference(name.getAsString(), use),
+                it -> expression(evaluators.get(it.name()), path + ".$ref", it.use()));
     }
 
-    private JsonLogicNode operation(String operator, List<JsonElement> json, String parent, Returned returned) {
-        FlagConverter.require(operator.equals("var") || Operators.ALL.containsKey(operator),
-                parent + " has an unknown operator");
-        String path = parent + "." + operator;
+    private Expression operation(String name, List<JsonElement> json, String parent, Use use) {
+        Operators.Operator operator = Operators.ALL.get(name);
+        if (operator == null) {
+            throw FlagConverter.invalid(parent + (name.equals("fractionalEvaluation")
+                    ? " has fractionalEvaluation, which flagd has removed. Use fractional, with a var as its seed"
+                    : " has an unknown operator"));
+        }
+        String path = parent + "." + name;
         int count = json.size();
-        expect(takes(operator, count), path + " has a wrong number of arguments");
-        expect(!CONDITIONS.contains(operator) || (isAllowed(true, returned) && isAllowed(false, returned)),
+        expect(count >= operator.argumentsMin() && count <= operator.argumentsMax(), path + " has a wrong number of arguments");
+        expect(!CONDITIONS.contains(name) || (isAllowed(true, use) && isAllowed(false, use)),
                 path + " returns true or false, which are not the names of variants. Put it into an if");
-        JsonLogicArray arguments = array(json, (argument, i) -> {
+        String dead = new DeadConditions(evaluators, use.readsContext()).problem(name, json);
+        expect(dead == null, path + " " + dead);
+        if (name.equals("fractional")) {
+            return operator.with(seedAndShares(json, path, use));
+        }
+        List<Expression> arguments = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
             String place = path + "[" + i + "]";
-            if (operator.equals("fractional") && (i > 0 || count == 1 || argument.isJsonArray())) {
-                return share(argument, place, returned);
-            } else if (operator.equals("sem_ver") && argument.isJsonPrimitive()) {
-                String text = argument.getAsString();
-                expect(i == 1 ? Operators.COMPARISONS.containsKey(text) : Operators.version(text) != null,
+            if (name.equals("sem_ver") && json.get(i).isJsonPrimitive()) {
+                String text = json.get(i).getAsString();
+                expect(i == 1 ? FlagdOperators.COMPARISONS.containsKey(text) : FlagdOperators.version(text) != null,
                         place + (i == 1 ? " must be one of = != < <= > >= ^ ~" : " is not a semantic version"));
             }
-            return node(argument, place, returned.ofArgument(operator, i, count));
-        });
-        if (operator.equals("fractional") && count > 0) {
-            checkSeedAndWeights(arguments, path);
+            arguments.add(expression(json.get(i), place, use.ofArgument(name, i, count)));
         }
-        return operator.equals("var")
-                ? new JsonLogicVariable(count > 0 ? arguments.get(0) : JsonLogicNull.NULL,
-                        count > 1 ? arguments.get(1) : JsonLogicNull.NULL)
-                : new JsonLogicOperation(operator, arguments);
+        return operator.with(arguments);
     }
 
-    private JsonLogicNode share(JsonElement json, String path, Returned returned) {
-        List<JsonElement> parts = elements(json);
-        FlagConverter.require(json.isJsonArray() && (parts.size() == 1 || parts.size() == 2),
-                path + " must be [variant, weight]");
-        expect(parts.size() == 1 || parts.get(1).isJsonObject()
-                || (Json.plain(parts.get(1)) instanceof Integer weight && weight >= 0),
-                path + "[1] must be a whole number from 0 to " + Integer.MAX_VALUE);
-        return array(parts, (part, i) -> node(part, path + "[" + i + "]", i == 0 ? returned : Returned.NEVER));
-    }
-
-    /** With these mistakes, {@code fractional} would choose no variant for any user. */
-    private void checkSeedAndWeights(JsonLogicArray arguments, String path) {
-        JsonLogicNode seed = arguments.get(0);
-        expect(!(seed instanceof JsonLogicNumber || seed instanceof JsonLogicBoolean || seed instanceof JsonLogicNull),
+    /** With the mistakes that this finds, {@code fractional} would choose no variant for any user. */
+    private List<Expression> seedAndShares(List<JsonElement> json, String path, Use use) {
+        // Decided by the text: a list from the context must not become a share.
+        boolean hasSeed = json.size() > 1 && !json.get(0).isJsonArray();
+        Expression seed = hasSeed ? expression(json.get(0), path + "[0]", use.inner()) : FlagdOperators.DEFAULT_SEED;
+        expect(!(seed instanceof Constant constant) || constant.value() instanceof String,
                 path + "[0] is the seed, and must be text");
+
+        List<Expression> arguments = new ArrayList<>(List.of(seed));
         double total = 0;
         boolean hasComputedWeight = false;
-        for (JsonLogicNode argument : arguments) {
-            if (argument instanceof JsonLogicArray share) {
-                if (share.size() < 2) {
-                    total++;
-                } else if (share.get(1) instanceof JsonLogicNumber weight) {
-                    total += weight.getValue();
-                } else {
-                    hasComputedWeight = true;
-                }
+        for (int i = hasSeed ? 1 : 0; i < json.size(); i++) {
+            String place = path + "[" + i + "]";
+            List<JsonElement> share = elements(json.get(i));
+            FlagConverter.require(json.get(i).isJsonArray() && (share.size() == 1 || share.size() == 2),
+                    place + " must be [variant, weight]");
+            if (share.size() == 2 && share.get(1).isJsonObject()) {
+                hasComputedWeight = true;
+            } else {
+                double weight = share.size() == 1 ? 1
+                        : Json.plain(share.get(1)) instanceof Number number ? number.doubleValue() : -1;
+                expect(weight >= 0 && weight % 1 == 0, place + "[1] must be a whole number from 0 to " + Integer.MAX_VALUE);
+                total += weight;
             }
+            arguments.add(list(share, place, use, use.inner()));
         }
         expect((total > 0 || hasComputedWeight) && total <= Integer.MAX_VALUE,
                 path + " must have weights whose sum is from 1 to " + Integer.MAX_VALUE);
+        return arguments;
     }
 
-    private static boolean takes(String operator, int count) {
-        return switch (operator) {
-            case "var" -> count <= 2;
-            case "!", "!!" -> count == 1;
-            case "==", "===", "!=", "!==", "in", "starts_with", "ends_with" -> count == 2;
-            case "/", "%", "all", "some", "none", "map", "filter", "missing_some" -> count == 2;
-            case "<", "<=", ">", ">=", "substr" -> count == 2 || count == 3;
-            case "sem_ver", "reduce" -> count == 3;
-            default -> count >= 1;
-        };
-    }
-
-    private boolean isAllowed(@Nullable Object value, Returned returned) {
-        return !returned.includes(value) || variants.contains(Operators.text(value));
+    private boolean isAllowed(Object value, Use use) {
+        return !use.returns(value) || (!(value instanceof List) && variants.contains(JavaScript.text(value)));
     }
 
     /** In JsonLogic, a single argument needs no brackets. */
     private static List<JsonElement> elements(JsonElement json) {
         return json.isJsonArray() ? json.getAsJsonArray().asList() : List.of(json);
-    }
-
-    private static JsonLogicArray array(List<JsonElement> elements, BiFunction<JsonElement, Integer, JsonLogicNode> reader) {
-        return new JsonLogicArray(IntStream.range(0, elements.size()).mapToObj(i -> reader.apply(elements.get(i), i)).toList());
     }
 
     private void expect(boolean condition, String mistake) {

@@ -1,6 +1,6 @@
 /**
- * Feature flags: the properties below {@code flags.}, for the client of OpenFeature. Applications use that client, and no class
- * of this package. Start reading at {@code FlagProvider}.
+ * Feature flags: the properties below {@code flags.}, for the client of OpenFeature. Applications use that client, and of this
+ * package at most the bean {@code FlagProvider}. Start reading there.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.openfeature;

@@ -28,6 +28,7 @@ import dev.openfeature.sdk.MutableContext;
 import dev.openfeature.sdk.OpenFeatureAPI;
 import dev.openfeature.sdk.Structure;
 import dev.openfeature.sdk.Value;
+import dev.openfeature.sdk.multiprovider.MultiProvider;
 
 class EvaluationTest {
     private final FlagProvider provider = new FlagProvider(() -> null);
@@ -64,7 +65,7 @@ class EvaluationTest {
 
     @Test
     void theHashIsMurmur3WithoutASign() {
-        assertThat(Operators.bucket("test", 1 << 16)).isEqualTo(0xba6b);
+        assertThat(FlagdOperators.bucket("test", 1 << 16)).isEqualTo(0xba6b);
     }
 
     @ParameterizedTest
@@ -143,6 +144,41 @@ class EvaluationTest {
         assertThat(client.getIntegerDetails("flag", 0).getErrorCode()).isEqualTo(ErrorCode.TYPE_MISMATCH);
     }
 
+    @ParameterizedTest
+    @CsvSource({ "10.0, 10", "1e3, 1000", "10.5,", "1e300," })
+    void aWholeNumberIsAnIntegerHoweverItIsWritten(String number, @Nullable Integer expected) {
+        write(withValue(number));
+
+        assertThat(client.getIntegerValue("flag", -1)).isEqualTo(expected == null ? -1 : expected);
+        assertThat(client.getLongValue("flag", -1L)).isEqualTo(expected == null ? -1 : expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = { "FALSE | false", "True | true", "off | false", "Yes | true", "20 % | 20%",
+            "20\u00a0% | 20%",
+            "0,5% | 0.5%", ".5% | 0.5%", "100.00 % | true" })
+    void aValueCanBeTypedInSeveralWays(String typed, String usual) {
+        assertThat(usersWith(typed)).isEqualTo(usersWith(usual));
+    }
+
+    @Test
+    void aFlagCanHaveNotes() {
+        write(withRule("{},\"description\":\"For the new shop\",\"tags\":[\"shop\"]"));
+
+        assertThat(client.getBooleanDetails("flag", true).getVariant()).isEqualTo("off");
+    }
+
+    @Test
+    void aMultiProviderGetsChangesAfterItHasReplacedThisProvider() {
+        api.setProviderAndWait(new MultiProvider(List.of(provider)));
+        // The SDK does this too, on another thread.
+        provider.shutdown();
+
+        write("true");
+
+        assertThat(client.getBooleanValue("flag", false)).isTrue();
+    }
+
     @Test
     void aCallerGetsItsOwnCopyOfAValue() {
         write(withValue("[1]"));
@@ -153,10 +189,10 @@ class EvaluationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({ "missing, FLAG_NOT_FOUND", "malformed, PARSE_ERROR", "misspelled, GENERAL", "failing, GENERAL", "disabled," })
+    @CsvSource({ "missing, FLAG_NOT_FOUND", "malformed, PARSE_ERROR", "misspelled, GENERAL", "disabled," })
     void aFlagWithoutAnAnswerGivesTheDefaultOfTheCallerAndAffectsNoOther(String key, @Nullable ErrorCode error) {
         provider.update(Map.of("good", "true", "malformed", "120%", "misspelled", withRule("{\"if\":[true,\"of\"]}"),
-                "failing", withRule("{\"var\":true}"), "disabled", withValue("false").replace("ENABLED", "DISABLED")));
+                "disabled", withValue("false").replace("ENABLED", "DISABLED")));
 
         FlagEvaluationDetails<Boolean> details = client.getBooleanDetails(key, true);
 

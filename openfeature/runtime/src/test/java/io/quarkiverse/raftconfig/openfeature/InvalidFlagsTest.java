@@ -27,8 +27,12 @@ class InvalidFlagsTest {
             {"state":"ENABLED","variants":{"hidden":1,"hidden":2}} | duplicate key
             {"state":"ENABLED","variants":{"a":NaN}} | malformed
             {"state":"ENABLED","variants":{"a":1},"targeting":"a"} | targeting must be an object
-            1e1% | from 0% to 100%
-            {"hidden":1} | unknown field
+            1e1% | expected true, false, a percentage
+            1,000% | at most two decimals
+            {"hidden":1} | unknown or misspelled field
+            {"state":"ENABLED","variants":{"a":1},"defaultvariant":"a"} | unknown or misspelled field
+            {"state":"ENABLED","variants":{"a":1},"default":"a"} | unknown or misspelled field
+            {"state":"ENABLED","variants":{"a":1},"rules":{"if":[]}} | unknown or misspelled field
             {"state":"hidden"} | state must be
             {"state":"ENABLED"} | no variants
             {"state":"ENABLED","variants":[1]} | variants must be an object
@@ -53,6 +57,7 @@ class InvalidFlagsTest {
             {"==":[1,1]} | targeting.== returns true or false
             {"if":[{"hidden":1},"on"]} | targeting.if[0] has an unknown operator
             {"log":"on"} | unknown operator
+            {"fractionalEvaluation":["email",["on",1]]} | Use fractional
             {"if":[{},"on"]} | exactly one operator
             {"if":[{"in":["a","b","c"]},"on"]} | targeting.if[0].in has a wrong number of arguments
             {"if":[{"sem_ver":["1","==","1"]},"on"]} | sem_ver[1] must be one of
@@ -74,6 +79,17 @@ class InvalidFlagsTest {
             {"or":[{"$ref":"a"},{"$ref":"a"}]},"$evaluators":{"a":false} | targeting.or[1].$ref is not one of
             {"if":[{"==":[1,2],"==":[1,1]},"on"]} | duplicate key
             {"if":[true,["on"]]} | targeting.if[1] is not one of
+            {"if":[{"in":[{"var":"targetingKey"},[101,102]]},"on"]} | targeting.if[0].in can never match: it compares text with a number
+            {"if":[{"in":[{"var":["targetingKey"]},{"$ref":"a"}]},"on"]},"$evaluators":{"a":["x",1]} | put the keys in quotes
+            {"if":[{"===":[7,{"cat":{"var":"id"}}]},"on"]} | it compares a number with text
+            {"if":[{">":[{"var":"$flagd.timestamp"},"2026-01-01"]},"on"]} | is the number of seconds since 1970
+            {"if":[{"<":[1,{"var":"$flagd.timestamp"},1767225600000]},"on"]} | not a date or milliseconds
+            {"if":[{"==":[{"+":[1,{"var":"a"}]},"hidden"]},"on"]} | text that is not a number
+            {"if":[{"starts_with":[{"var":"zip"},10]},"on"]} | it needs two texts
+            {"if":[{"in":[{"var":"a"},7]},"on"]} | must be a list or text
+            {"if":[{"var":"$flagd.hidden"},"on"]} | targeting.if[0].var never has a value
+            {"if":[{"some":[{"var":"a"},{"var":"$flagd.timestamp"}]},"on"]} | not for the elements of a list
+            {"if":[{">":[3,{"var":"a"},1]},"on"]} | wrong number of arguments
             {"$ref":null} | not in the $evaluators
             {"$ref":"hidden"} | not in the $evaluators
             {"$ref":"a"},"$evaluators":{"a":{"$ref":"a"}} | is in an evaluator

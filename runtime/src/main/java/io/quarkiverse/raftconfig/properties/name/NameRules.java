@@ -317,9 +317,20 @@ public final class NameRules {
         return declared.secret().test(name) || isSecretByName(name);
     }
 
-    /** As {@link #isSecret(String)}, or the value is a URL with a password. */
+    /** As {@link #isSecret(String)}, but a URL with a password is secret too, and a feature flag is not. */
     public boolean isSecret(String name, String value) {
-        return isSecret(name) || hasPassword(name, value);
+        return (isSecret(name) && !isReadableFlag(name, value)) || hasPassword(name, value);
+    }
+
+    /**
+     * Whether this is a feature flag, which words such as "password" in its name don't make secret. A list of the operator
+     * does.
+     *
+     * @param value null or empty for none
+     */
+    public boolean isReadableFlag(String name, @Nullable String value) {
+        return secretNames == SECRET && Flags.isName(name) && !declared.secret().test(name)
+                && (value == null || value.isEmpty() || Flags.isValue(value));
     }
 
     /** Only in a setting that needs opening. Other names stay readable, as in earlier versions. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -136,8 +137,14 @@ public final class Encryption {
 
     /** Whether only the application may read the value of {@code property}. */
     public boolean isSecret(Property property) {
-        return (names.isSecret(property.name(), property.value()) && !Token.isStored(property.name()))
+        return (names.isSecret(property.name(), property.value()) && !Token.isStored(property.name()) && !isOfFlag(property))
                 || EncryptedValue.isEncrypted(property.value());
+    }
+
+    /** Also true for the plan or proposal of a flag. */
+    private boolean isOfFlag(Property stored) {
+        Change meant = InternalNames.meant(new Change(stored.name(), stored.value(), Expectation.none()));
+        return names.isReadableFlag(meant.name(), meant.value());
     }
 
     /** Whether {@code property} is a secret that is in clear text, or was encrypted with another key than {@code key}. */
@@ -203,7 +210,7 @@ public final class Encryption {
      * All forms in which an earlier copy of {@code transaction} may have been stored: encrypted with each key of this node, by
      * each rule of what is secret, and in clear text.
      *
-     * @param marked the names that were secret whatever the rules say
+     * @param marked the names that this node takes for secret in this write
      */
     public List<Transaction> copies(Transaction transaction, Predicate<String> marked) {
         List<Transaction> copies = new ArrayList<>(List.of(transaction));
@@ -211,6 +218,7 @@ public final class Encryption {
             copies.add(encrypted(transaction, key, rule));
             copies.add(encrypted(transaction, key, rule.or(marked)));
         }));
+        keyring.keys().forEach(key -> copies.add(encrypted(transaction, key, marked)));
         return copies;
     }
 

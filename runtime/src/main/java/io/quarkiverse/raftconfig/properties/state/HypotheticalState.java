@@ -27,6 +27,10 @@ public record HypotheticalState(TreePMap<String, Property> properties, long revi
         return properties.get(name);
     }
 
+    public Stream<String> names() {
+        return properties.keySet().stream();
+    }
+
     /** After one more revision. It is the latest one, which decides between the two forms of a list. */
     public HypotheticalState after(List<Change> changes) {
         long next = revision + 1;

@@ -15,6 +15,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
@@ -140,6 +141,10 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
         Shadows.Winner winner = property == null ? null
                 : usages.shadows().winnerIn(stored, property, Name.of(name).withoutProfile());
         Usage usage = usages.of(name, () -> stored, winner);
+        if (property != null && inquiry.topic() == Inquiry.Topic.NEW_VALUES && usages.schema().isFlag(name)
+                && inquiry.changes().size() <= Flags.SUGGESTED_CHANGES_MAX) {
+            usage = usage.suggesting(usages.similarFlag(name, stored));
+        }
         boolean isRead = inquiry.topic() == Inquiry.Topic.USAGE && winner != null && winner.is(name)
                 && usages.shadows().reaches(inquiry.revision()) && !usages.shadows().isTried(name);
         List<FailedPlace> rejectedBy = !isRead ? List.of()

@@ -52,6 +52,11 @@ public record LocalChecks(Schema schema, PropertyUses uses, DeclaredValues value
     }
 
     @Override
+    public @Nullable String problemOfFlag(String value) {
+        return values.problemOfFlag(value);
+    }
+
+    @Override
     public @Nullable String whyProtected(String name) {
         if (!SecuritySettings.mayBeOpened(name)) {
             return null;

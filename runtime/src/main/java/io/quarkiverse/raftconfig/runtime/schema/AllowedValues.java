@@ -14,6 +14,8 @@ record AllowedValues(ClassLoader application) {
         String converter = declaration.converter();
         if (isClientTimeout(declaration)) {
             return "a whole number of milliseconds, such as 2000 for 2s";
+        } else if (declaration.has(Trait.FLAG)) {
+            return "a flag: true, false, a percentage, or JSON in the format of flagd";
         } else if (declaration.has(Trait.SCHEDULE_WITH_DEFAULT)) {
             return "a schedule, by default " + declaration.defaultValue();
         } else if (converter == null) {

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import jakarta.validation.Validator;
 
 import org.eclipse.microprofile.config.spi.Converter;
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.Typos;
@@ -74,6 +75,11 @@ public final class DeclaredValues {
      */
     public List<String> problemsWhereDeclared(String name, String value) {
         return schema.declarationsOf(name).stream().flatMap(it -> problems(it, value).stream()).distinct().toList();
+    }
+
+    /** Null if {@code value} is a valid flag, or the build has no check for flags. */
+    public @Nullable String problemOfFlag(String value) {
+        return schema.flagCheck().flatMap(it -> problems(it, value).stream().findFirst()).orElse(null);
     }
 
     /** Whether the start fails with a name below a mapping that no mapping reads. */

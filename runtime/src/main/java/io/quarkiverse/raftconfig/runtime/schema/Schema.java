@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.properties.name.LogLevel;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.OpenedSettings;
@@ -56,12 +58,15 @@ public final class Schema {
     private final List<String> libraries;
     /** Those below {@code quarkus} that are the application's own, and not of an extension. */
     private final Set<String> ownPrefixes;
+    private final @Nullable Declaration flagCheck;
 
     private record Wild(NamePattern pattern, Declaration declaration) {
     }
 
     Schema(String text, List<MappingRoot> roots, List<Declaration> all) {
-        List<Declaration> declarations = all.stream().filter(it -> !it.has(Trait.LIBRARY)).toList();
+        List<Declaration> declarations = all.stream().filter(it -> !it.has(Trait.LIBRARY) && !it.has(Trait.FLAG_CHECK))
+                .toList();
+        this.flagCheck = all.stream().filter(it -> it.has(Trait.FLAG_CHECK)).findFirst().orElse(null);
         this.libraries = all.stream().filter(it -> it.has(Trait.LIBRARY)).map(Declaration::name).toList();
         this.opensSettings = all.stream().anyMatch(Declaration::isBelowOpenedPrefix);
         this.ownPrefixes = all.stream().filter(it -> it.has(Trait.INJECTED) && it.name().startsWith("quarkus."))
@@ -102,6 +107,11 @@ public final class Schema {
     /** Sorted by name. */
     public List<Declaration> declarations() {
         return declarations;
+    }
+
+    /** Empty without the extension for OpenFeature. */
+    Optional<Declaration> flagCheck() {
+        return Optional.ofNullable(flagCheck);
     }
 
     /** Each {@code @ConfigMapping}, sorted by prefix. */
@@ -281,7 +291,12 @@ public final class Schema {
     private boolean isDeclaredNotSecret(String name, @Nullable String application) {
         String profile = Name.of(name).profile();
         List<Declaration> found = profile == null || profile.equals(application) ? declarationsOf(name) : List.of();
-        return !found.isEmpty() && found.stream().allMatch(it -> it.has(Trait.NOT_SECRET));
+        return !found.isEmpty() && found.stream().allMatch(it -> it.has(Trait.FLAG));
+    }
+
+    /** Whether the application evaluates {@code name} as a feature flag. */
+    public boolean isFlag(String name) {
+        return Flags.isName(name) && declarationsOf(name).stream().anyMatch(it -> it.has(Trait.FLAG));
     }
 
     /** Whether a mapping declares {@code name} as a {@code Secret}. */

@@ -10,8 +10,8 @@ public enum Trait {
     ONE_TEXT,
     /** A {@code Secret} of a mapping. */
     SECRET,
-    /** Its values are not secrets, whatever words its name has. */
-    NOT_SECRET,
+    /** Of feature flags. They are not secrets, whatever words their names have. */
+    FLAG,
     /** Of a live mapping or class that is also injected where it keeps its values. */
     ALSO_KEPT,
     /** Live only because of the setting {@code live}: the code does not ask for new values. */
@@ -32,6 +32,8 @@ public enum Trait {
     OPENED,
     /** As {@link #OPENED}, but the build has fixed it. */
     FIXED,
+    /** Its converter checks flags, also those of other applications. It declares no property. */
+    FLAG_CHECK,
     /** Its name is the beginning of the names that an extension passes to its library. It declares no property. */
     LIBRARY
 }

@@ -45,6 +45,13 @@ public interface RaftConfigBuildTimeConfig {
     @ConfigDocDefault("none")
     Optional<List<String>> open();
 
+    /**
+     * Whether `quarkus-raft-config-openfeature` evaluates flags in this application. With `false` it adds no beans, only checks
+     * the flags of followers, and accepts other values below `flags.`. The ready-made store is built that way.
+     */
+    @WithDefault("true")
+    boolean evaluateFlags();
+
     /** The HTTP API. */
     Rest rest();
 

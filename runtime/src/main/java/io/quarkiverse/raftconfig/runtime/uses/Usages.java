@@ -2,12 +2,14 @@ package io.quarkiverse.raftconfig.runtime.uses;
 
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Description;
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
@@ -39,6 +41,21 @@ public record Usages(Schema schema, PropertyUses uses, OldValues oldValues, Shad
         Effect effect = uses.effect(name);
         return new Usage(effect, keptBy, List.copyOf(uses.ignoredBy(name)), effect == Effect.UNUSED ? uses.nearest(name) : null,
                 shadow);
+    }
+
+    /**
+     * For a flag that the application gets under no other stored or deployed name, a similar one that it has; otherwise null.
+     * Only of use if the write creates {@code name}.
+     */
+    public @Nullable String similarFlag(String name, HypotheticalState stored) {
+        if (!schema.isFlag(name) || uses.isOfInactiveProfile(name)) {
+            return null;
+        }
+        Stream<String> replicated = stored.names()
+                .filter(it -> Flags.isName(it) && !it.equals(name) && !uses.isOfInactiveProfile(it));
+        Stream<String> deployed = shadows.names()
+                .filter(it -> it.startsWith(Flags.PREFIX) && shadows.deployedValue(it) != null);
+        return Flags.nearest(name, Stream.concat(replicated, deployed));
     }
 
     public Description describe(DeclaredValues values) {

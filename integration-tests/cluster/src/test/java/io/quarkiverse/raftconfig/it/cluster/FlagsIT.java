@@ -42,7 +42,11 @@ class FlagsIT {
         }
         orders.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
         awaitAll("missing", "FLAG_NOT_FOUND");
-        // A first check may take longer than a write waits for it.
+        awaitChecks();
+    }
+
+    /** A first check may take longer than a write waits for it. */
+    private void awaitChecks() {
         await().atMost(SOON).until(() -> put("first?dryRun=true", "120%").status() == 422);
     }
 
@@ -101,6 +105,33 @@ class FlagsIT {
         awaitAll("broken", "PARSE_ERROR");
         assertThat(orders.get(0).log()).content().containsOnlyOnce("RAFTCFG05375: flags.new-api-token").doesNotContain("120%");
         assertThat(shop.get(property("new-api-token")).body()).contains("new-api-token").doesNotContain("120%");
+    }
+
+    @Test
+    void aNewFlagWithASimilarNameGetsASuggestion() {
+        write("gift-wrap", "true");
+        awaitAll("gift-wrap", "true");
+
+        assertThat(put("gift-warp", "true").json().path("didYouMean").asText()).isEqualTo("%orders.flags.gift-wrap");
+        assertThat(put("gift-warp", "false").body()).doesNotContain("didYouMean");
+    }
+
+    @Test
+    void theProviderIsStaleWhileTheStoreIsDown() {
+        write("kept", "true");
+        awaitAll("kept", "true");
+        awaitAll("kept/state", "READY");
+
+        shop.stop();
+        try {
+            awaitAll("kept/state", "STALE");
+            assertThat(answers("kept")).containsOnly("true");
+        } finally {
+            shop.start();
+        }
+
+        awaitAll("kept/state", "READY");
+        awaitChecks();
     }
 
     @Test

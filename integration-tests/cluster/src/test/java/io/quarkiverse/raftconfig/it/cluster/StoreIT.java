@@ -128,6 +128,11 @@ class StoreIT {
             assertThat(put(as("admin", store), "%billing.db.password", "of billing")).isEqualTo(201);
             assertThat(put(as("admin", store), "%orders.shop.banner", "Secret")).isEqualTo(201);
 
+            // and a flag, which it checks and shows
+            assertThat(put(as("admin", store), "%orders.flags.password-reset", "true")).isEqualTo(201);
+            assertThat(put(as("admin", store), "%orders.flags.password-reset", "120%")).isEqualTo(422);
+            assertThat(as("admin", store).get("/raft-config/v1/export").asString()).contains("password-reset=true");
+
             // when one of them starts with the address and a token
             JsonPath token = as("admin", store).post(TOKENS).then().statusCode(201).extract().jsonPath();
             orders.set("quarkus.raft-config.follow", "127.0.0.1:" + store.setting("quarkus.raft-config.followers.port"));

@@ -75,6 +75,27 @@ class OpenedByFollowersTest {
     }
 
     @Test
+    void aSettingWaitsForItsApprovalAndSurvivesARestore() {
+        // given
+        String size = "quarkus.mongodb.pool.max-size";
+        Installation guarded = new Installation(Safeguard.APPROVED);
+        WiredNode orders = guarded.startOrders(setting(size, Integer.class, Trait.OPENED));
+        assertThat(guarded.send(guarded.member(), put("%orders." + size, "many")).status()).isEqualTo(422);
+        JsonNode proposed = guarded.json(guarded.member(), put("%orders." + size, "7"));
+        assertThat(orders.config().getOptionalValue(size, String.class)).isEmpty();
+
+        // when
+        guarded.json(guarded.member(),
+                new Exchange("POST", "proposals/" + proposed.at("/proposal/revision") + "/approval").by("ben"));
+        Installation restored = guarded.emptyOne();
+        restored.restore(guarded.send(guarded.leader(), new Exchange("GET", "backup")).body().getBytes());
+
+        // then
+        assertThat(restored.startOrders(setting(size, Integer.class, Trait.OPENED)).config().getValue(size, String.class))
+                .isEqualTo("7");
+    }
+
+    @Test
     void anImportLeavesOutWhatIsNotOpened() {
         start();
 

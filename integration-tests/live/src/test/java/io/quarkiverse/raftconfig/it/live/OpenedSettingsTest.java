@@ -91,6 +91,23 @@ class OpenedSettingsTest {
     }
 
     @Test
+    void aSettingCanBeTemporaryOrPlanned() {
+        String url = Api.pathOf("%shop.quarkus.datasource.jdbc.url");
+        Api.send("PUT", url + "?at=1h", "text/plain", "h2:mem:a").expect(422);
+
+        Api.send("PUT", url + "?until=2s", "text/plain", "jdbc:h2:mem:temporary").expect(201);
+
+        soon().until(() -> Api.get(url).status() == 404);
+        soon().untilAsserted(() -> assertThat(Api.restartPending()).doesNotContain("quarkus.datasource.jdbc.url"));
+    }
+
+    @Test
+    void aSettingCannotBeTried() {
+        assertThat(Api.send("PUT", Api.pathOf("%shop.kafka.acks") + "?trial=5s", "text/plain", "all").expect(422).text())
+                .contains("takes effect after a restart");
+    }
+
+    @Test
     void whatIsLiveStaysLive() {
         assertThat(put("quarkus.datasource.jdbc.max-size", "3").expect(201).json().path("effect").asText()).isEqualTo("live");
         assertThat(put("quarkus.datasource.\"archive\".jdbc.max-size", "2").json().path("effect").asText()).isEqualTo("live");

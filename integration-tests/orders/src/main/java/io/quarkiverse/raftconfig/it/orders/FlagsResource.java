@@ -54,6 +54,13 @@ public class FlagsResource {
         return Collections.frequency(changed, key);
     }
 
+    /** Of the provider, whatever the key is. */
+    @GET
+    @Path("state")
+    public String state() {
+        return flags.getProviderState().name();
+    }
+
     /** A new feature that fails if it is on. */
     @GET
     @Path("faulty")

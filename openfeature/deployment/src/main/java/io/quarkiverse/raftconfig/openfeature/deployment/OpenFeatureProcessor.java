@@ -1,11 +1,13 @@
 package io.quarkiverse.raftconfig.openfeature.deployment;
 
-import io.quarkiverse.raftconfig.deployment.schema.DeclaredPrefixBuildItem;
+import io.quarkiverse.raftconfig.deployment.schema.FlagsBuildItem;
 import io.quarkiverse.raftconfig.openfeature.Flag;
 import io.quarkiverse.raftconfig.openfeature.FlagConverter;
-import io.quarkiverse.raftconfig.openfeature.FlagProvider;
 import io.quarkiverse.raftconfig.openfeature.OpenFeatureBeans;
+import io.quarkiverse.raftconfig.openfeature.ProviderProducer;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
+import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.builditem.FeatureBuildItem;
 import io.quarkus.deployment.builditem.nativeimage.RuntimeInitializedClassBuildItem;
@@ -18,13 +20,16 @@ public final class OpenFeatureProcessor {
     }
 
     @BuildStep
-    AdditionalBeanBuildItem beans() {
-        return AdditionalBeanBuildItem.unremovableOf(OpenFeatureBeans.class);
+    void beans(RaftConfigBuildTimeConfig config, BuildProducer<AdditionalBeanBuildItem> beans) {
+        if (config.evaluateFlags()) {
+            beans.produce(AdditionalBeanBuildItem.builder().addBeanClasses(OpenFeatureBeans.class, ProviderProducer.class)
+                    .setUnremovable().build());
+        }
     }
 
     @BuildStep
-    DeclaredPrefixBuildItem flags() {
-        return new DeclaredPrefixBuildItem(FlagProvider.PREFIX, Flag.class, FlagConverter.class);
+    FlagsBuildItem flags() {
+        return new FlagsBuildItem(Flag.class, FlagConverter.class);
     }
 
     /** The global instance of OpenFeature has thread pools. */

@@ -1,15 +1,19 @@
 package io.quarkiverse.raftconfig.openfeature.deployment;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
 
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
@@ -17,17 +21,25 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.yaml.snakeyaml.Yaml;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.ErrorCode;
 import dev.openfeature.sdk.ImmutableContext;
+import dev.openfeature.sdk.MutableContext;
 import dev.openfeature.sdk.OpenFeatureAPI;
+import dev.openfeature.sdk.Value;
+import dev.openfeature.sdk.multiprovider.MultiProvider;
 import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.openfeature.FlagProvider;
 import io.quarkus.builder.Version;
 import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.runtime.StartupEvent;
@@ -61,6 +73,8 @@ class FlagsOfMemberTest {
                     flags.deployed=true
                     flags.also-in-file=false
                     flags.broken=120%
+                    flags.refunds=true
+                    flags."in.yaml"=true
                     flags.unresolved=${nowhere}
                     """), "application.properties"))
             .setForcedDependencies(
@@ -69,6 +83,8 @@ class FlagsOfMemberTest {
     @Inject
     Client flags;
 
+    @Inject
+    FlagProvider provider;
     @Inject
     ConfigStore store;
 
@@ -79,9 +95,6 @@ class FlagsOfMemberTest {
     public static class Shop {
         @Inject
         Client flags;
-
-        @ConfigProperty(name = "flags.vendor-token", defaultValue = "none")
-        Supplier<String> vendorToken;
 
         volatile boolean wasOnAtStart;
 
@@ -152,14 +165,14 @@ class FlagsOfMemberTest {
     }
 
     @Test
-    void aFlagIsNoSecretUnlessItsNameMayMeanSomethingElse() {
+    void aFlagIsNoSecretButAnotherValueOfAnotherApplicationIs() {
         List<String> names = List.of("flags.new-token", "%shop.flags.new-token", "%billing.flags.new-token",
-                "flags.vendor-token");
+                "%billing.flags.api-token");
 
-        names.forEach(name -> store.put(name, "12.34%"));
+        names.forEach(name -> store.put(name, name.endsWith("api-token") ? "12.34%x" : "12.34%"));
 
         assertThat(names).filteredOn(name -> by("ben").get(API + "properties/{name}", name).asString().contains("12.34%"))
-                .containsExactly("flags.new-token", "%shop.flags.new-token");
+                .containsExactly("flags.new-token", "%shop.flags.new-token", "%billing.flags.new-token");
     }
 
     @Test
@@ -191,8 +204,8 @@ class FlagsOfMemberTest {
     }
 
     @Test
-    void aPlannedFlagIsEncryptedOnlyIfItBelongsToAnotherApplication() {
-        Map.of("flags.later-token", "11.1%", "%shop.flags.later-token", "22.2%", "%billing.flags.later-token", "33.3%")
+    void aPlannedFlagIsNotEncrypted() {
+        Map.of("flags.later-token", "11.1%", "%shop.flags.later-token", "22.2%", "%billing.flags.later-token", "33.3%x")
                 .forEach((name, value) -> by("ann").body(value).queryParam("at", "2999-01-01T00:00:00Z")
                         .put(API + "properties/{name}", name).then().statusCode(202));
 
@@ -205,6 +218,7 @@ class FlagsOfMemberTest {
         assertThat(error("new-checkout")).isEqualTo(ErrorCode.FLAG_NOT_FOUND);
         assertThat(isOn("new.checkout")).isTrue();
         assertThat(isOn("also-in-file")).isTrue();
+        assertThat(flags.getBooleanValue("refunds", true)).isFalse();
     }
 
     @Test
@@ -217,6 +231,95 @@ class FlagsOfMemberTest {
         store.delete("flags.watched");
 
         await().atMost(SOON).until(() -> Collections.frequency(events, List.of("watched")) == 3);
+    }
+
+    @Test
+    void quotesAreNoPartOfTheKey() {
+        assertThat(isOn("in.yaml")).isTrue();
+        put("flags.in.yaml", "false");
+        assertThat(isOn("in.yaml")).isFalse();
+
+        by("ann").header("If-Match", "*").contentType("application/yaml").body("flags: {shop.checkout: true}".getBytes(UTF_8))
+                .post(API + "import?await=applied").then().statusCode(200);
+
+        assertThat(isOn("shop.checkout")).isTrue();
+        assertThat(put("flags.shop.checkout", "false").asString()).contains("is the same flag as the stored");
+    }
+
+    @Test
+    void aNewFlagWithASimilarNameGetsASuggestion() {
+        put("flags.gift-wrap", "true");
+
+        assertThat(put("flags.gift-warp", "true").<String> path("didYouMean")).isEqualTo("flags.gift-wrap");
+        assertThat(put("%shop.flags.refund", "true").<String> path("didYouMean")).isEqualTo("%shop.flags.refunds");
+
+        assertThat(put("flags.gift-warp", "false").asString()).as("not new").doesNotContain("didYouMean");
+        assertThat(put("flags.refunds", "false").asString()).as("deployed").doesNotContain("didYouMean");
+        assertThat(put("%shop.flags.gift-wrap", "false").asString()).as("shared").doesNotContain("didYouMean");
+    }
+
+    @Test
+    void aMultiProviderWithTheBeanGetsChanges() {
+        OpenFeatureAPI api = OpenFeatureAPI.getInstance();
+        Queue<String> changed = new ConcurrentLinkedQueue<>();
+        api.getClient(FlagProvider.NAME).onProviderConfigurationChanged(event -> changed.addAll(event.getFlagsChanged()));
+        api.setProviderAndWait(new MultiProvider(List.of(provider)));
+        try {
+            assertThat(put("flags.among-others", "true").asString()).doesNotContain("rejectedBy");
+
+            assertThat(isOn("among-others")).isTrue();
+            await().atMost(SOON).until(() -> changed.contains("among-others"));
+        } finally {
+            api.setProviderAndWait(provider);
+        }
+    }
+
+    @Test
+    void anImportedFileOfFlagdIsEvaluated() {
+        importFlags(FlagsOfStoreTest.FILE.getBytes(UTF_8), "application/yaml").then().statusCode(200);
+
+        var details = flags.getStringDetails("color", "none", new MutableContext().add("email", "ann@example.com"));
+
+        assertThat(details.getValue()).isEqualTo("${blue}");
+        assertThat(details.getFlagMetadata().getString("team")).isEqualTo("shop");
+        assertThat(flags.getIntegerValue("cart.size", 0)).isEqualTo(10);
+    }
+
+    /** Each flag without a rule must have the value that the file defines, and no flag may fail. */
+    @Test
+    @EnabledIfSystemProperty(named = "flagd.files", matches = ".+", disabledReason = "needs files of flagd: run it with -Dflagd.files=DIR")
+    void publicFilesAreImportedEvaluatedAndExported() throws IOException {
+        File[] files = Objects.requireNonNull(new File(System.getProperty("flagd.files")).listFiles());
+        assertThat(files).isNotEmpty();
+        for (File file : files) {
+            boolean isJson = file.getName().endsWith(".json");
+            String text = Files.readString(file.toPath());
+            Response imported = importFlags(text.getBytes(UTF_8), isJson ? "application/json" : "application/yaml");
+            assertThat(imported.statusCode()).as("%s: %s", file, imported.asString()).isEqualTo(200);
+
+            ObjectMapper json = new ObjectMapper();
+            JsonNode defined = isJson ? json.readTree(text) : json.valueToTree(new Yaml().load(text));
+            defined.path("flags").properties().forEach(flag -> {
+                var details = flags.getObjectDetails(flag.getKey(), new Value("none"), new ImmutableContext("ann"));
+                JsonNode rules = flag.getValue();
+                assertThat(details.getErrorCode()).as(flag.getKey()).isNull();
+                if (rules.path("state").asText().equals("ENABLED") && !rules.has("targeting")
+                        && rules.hasNonNull("defaultVariant")) {
+                    assertThat(details.getValue()).as(flag.getKey()).isEqualTo(Value.objectToValue(
+                            json.convertValue(rules.path("variants").path(rules.path("defaultVariant").asText()),
+                                    Object.class)));
+                }
+            });
+            for (String type : List.of("application/json", "application/yaml")) {
+                byte[] exported = by("ann").accept(type).get(API + "export?format=flagd&application=shop").asByteArray();
+                assertThat(importFlags(exported, type).<List<?>> path("changes")).as("%s as %s", file, type).isEmpty();
+            }
+        }
+    }
+
+    private static Response importFlags(byte[] file, String type) {
+        return by("ann").header("If-Match", "*").contentType(type).body(file)
+                .post(API + "import?format=flagd&application=shop&await=applied");
     }
 
     private boolean isOn(String key) {

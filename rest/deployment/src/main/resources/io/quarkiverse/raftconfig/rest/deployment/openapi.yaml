@@ -2098,8 +2098,10 @@ components:
     RaftConfigFormat:
       name: format
       in: query
-      description: The file format.
-      schema: {type: string, enum: [properties, yaml, json], default: properties}
+      description: >-
+        The file format. `flagd` is a file of feature flags, with one property below `flags.` for each flag. It is JSON or YAML, as
+        `Content-Type` or `Accept` says.
+      schema: {type: string, enum: [properties, yaml, json, flagd], default: properties}
     RaftConfigRevision:
       name: revision
       in: query
@@ -2705,7 +2707,7 @@ components:
       description: '`true` with an `effect` if this instance ignores the profile of the property, and in responses to writes all other running builds do too; otherwise missing.'
     RaftConfigDidYouMean:
       type: string
-      description: With the effect `unused`, a similar name that the application reads; missing if there is none.
+      description: With the effect `unused` and for a new feature flag, a similar name that the application reads; missing if there is none.
     RaftConfigKeptBy:
       type: array
       items: {type: string}

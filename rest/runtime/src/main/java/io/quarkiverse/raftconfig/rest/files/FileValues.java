@@ -106,7 +106,7 @@ public final class FileValues {
         return name.length() + (value == null ? 0 : value.length());
     }
 
-    private void requireRoomForCharacters(long count) {
+    void requireRoomForCharacters(long count) {
         if (count > charactersMax) {
             throw Problem.tooLarge("The names and values in the file have more than " + charactersMax
                     + " bytes. Split the file, or raise quarkus.raft-config.limits.import-size");

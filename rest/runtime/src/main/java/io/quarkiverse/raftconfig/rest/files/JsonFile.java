@@ -35,7 +35,11 @@ final class JsonFile {
     }
 
     static void read(String text, FileValues values) {
-        new TreeReader(values, UnaryOperator.identity()).read(Json.readObject(text, new JsonFile(values)::node));
+        new TreeReader(values, UnaryOperator.identity()).read(parse(text, values));
+    }
+
+    static Node parse(String text, FileValues limits) {
+        return Json.readObject(text, new JsonFile(limits)::node);
     }
 
     private Node node(JsonParser parser) throws IOException {
@@ -56,7 +60,10 @@ final class JsonFile {
             }
             return new SequenceNode(Tag.SEQ, elements, FlowStyle.BLOCK);
         }
-        return scalar(token == JsonToken.VALUE_NULL ? Tag.NULL : Tag.STR, parser.getText());
+        return scalar(
+                token == JsonToken.VALUE_NULL ? Tag.NULL
+                        : token.isBoolean() ? Tag.BOOL : token.isNumeric() ? Tag.FLOAT : Tag.STR,
+                parser.getText());
     }
 
     private static Node scalar(Tag tag, String text) {

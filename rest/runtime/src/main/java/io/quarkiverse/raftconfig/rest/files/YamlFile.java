@@ -5,8 +5,10 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.StreamSupport;
 
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -37,6 +39,12 @@ final class YamlFile {
     }
 
     static void read(String text, FileValues values) {
+        TreeReader reader = new TreeReader(values, isOfFirstVersion(text) ? UnaryOperator.identity() : DollarEscapes::unescape);
+        parse(text, values).forEach(reader::read);
+    }
+
+    /** @return the documents of the file */
+    static List<Node> parse(String text, FileValues limits) {
         if (text.lines().anyMatch(line -> line.length() > LINE_MAX)) {
             throw Problem.tooLarge("A line of the YAML file has more than " + LINE_MAX
                     + " characters. Break the line, or send the file as JSON");
@@ -46,12 +54,9 @@ final class YamlFile {
         options.setMaxAliasesForCollections(ALIASES_MAX);
         options.setNestingDepthLimit(DEPTH_MAX);
         Yaml yaml = new Yaml(options);
-        TreeReader reader = new TreeReader(values, isOfFirstVersion(text) ? UnaryOperator.identity() : DollarEscapes::unescape);
         try {
-            requireFewNodes(yaml.parse(new StringReader(text)), values);
-            for (Node document : yaml.composeAll(new StringReader(text))) {
-                reader.read(document);
-            }
+            requireFewNodes(yaml.parse(new StringReader(text)), limits);
+            return StreamSupport.stream(yaml.composeAll(new StringReader(text)).spliterator(), false).toList();
         } catch (MarkedYAMLException e) {
             // Its message quotes the line, which may have a secret.
             Mark mark = e.getProblemMark();
@@ -91,13 +96,17 @@ final class YamlFile {
 
     /** Writes nested mappings, because Quarkus would put quotes around a key with dots. */
     static String write(Collection<Property> properties, Predicate<String> secret) {
+        TreeWriter file = new TreeWriter();
+        properties.forEach(it -> file.add(it.name(), secret.test(it.name()) ? null : DollarEscapes.escape(it.value())));
+        return write(file.node());
+    }
+
+    static String write(Node document) {
         DumperOptions options = new DumperOptions();
         options.setSplitLines(false);
         options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
-        TreeWriter file = new TreeWriter();
-        properties.forEach(it -> file.add(it.name(), secret.test(it.name()) ? null : DollarEscapes.escape(it.value())));
         try (StringWriter text = new StringWriter()) {
-            new Yaml(options).serialize(file.node(), text);
+            new Yaml(options).serialize(document, text);
             return text.toString();
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory", e);

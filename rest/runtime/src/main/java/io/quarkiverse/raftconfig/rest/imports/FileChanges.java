@@ -59,7 +59,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
      */
     static FileChanges of(PropertyFiles.Import file, ConfigTable now, WriteValidator validator,
             Function<Change, @Nullable String> obstacle, Function<List<Change>, Set<String>> drifted) {
-        FileSecrets secrets = new FileSecrets(now, validator.names());
+        FileSecrets secrets = new FileSecrets(now, validator.names(), file.values());
         SortedMap<String, @Nullable String> values = secrets.withoutPlaceholders(file.values());
         ImportOptions options = file.options();
         Rights rights = file.request().caller().rights();
@@ -73,6 +73,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         List<Change> differences = differences(values, now, secrets);
         lists.removals(options.replaces()).stream()
                 .filter(it -> options.covers(it) && !options.ignores(it, validator.names()) && !rights.needAdminFor(it))
+                .filter(it -> now.get(it).filter(options::mayRemove).isPresent())
                 .forEach(it -> differences.add(removal(it)));
         if (options.keepsSecrets()) {
             secrets.removeStored(differences);

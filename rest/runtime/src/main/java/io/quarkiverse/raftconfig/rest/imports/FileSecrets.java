@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.imports;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
@@ -23,8 +25,10 @@ import io.quarkiverse.raftconfig.writes.WriteValidator;
  * The secrets of an imported file. What files have in place of a secret must not overwrite the stored one.
  *
  * @param now the properties of the store
+ * @param file its values, by stored name
  */
-record FileSecrets(ConfigTable now, NameRules names) {
+record FileSecrets(ConfigTable now, NameRules names, Map<String, @Nullable String> file) {
+
     static final String ENCRYPTED = "is encrypted by another tool, so the application could not use it. Decrypt the file first. "
             + "To store the text unchanged, use PUT";
 
@@ -32,7 +36,11 @@ record FileSecrets(ConfigTable now, NameRules names) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\s*([\"']?)(\\*{3,})?\\1\\s*");
 
     boolean isSecret(String name) {
-        return names.isSecret(name) || Views.isSecret(now.properties().get(name), names);
+        Property stored = now.properties().get(name);
+        String value = file.get(name);
+        boolean isFlag = value == null || value.isEmpty() ? stored != null && names.isReadableFlag(name, stored.value())
+                : names.isReadableFlag(name, value);
+        return (names.isSecret(name) && !isFlag) || Views.isSecret(stored, names);
     }
 
     /** The same values, but an empty secret, such as {@code shop.token=}, has none. */
@@ -57,7 +65,7 @@ record FileSecrets(ConfigTable now, NameRules names) {
     /** The secrets among the names of a file that the store could have, but lacks even after {@code changes}. */
     List<String> missing(Stream<String> inFile, List<Change> changes, WriteValidator validator) {
         Set<String> written = changes.stream().map(Change::name).collect(Collectors.toSet());
-        return inFile.filter(it -> names.isSecret(it) && now.get(it).isEmpty() && !written.contains(it)
+        return inFile.filter(it -> isSecret(it) && now.get(it).isEmpty() && !written.contains(it)
                 && validator.canStore(it) && !validator.needsConfirmation(it)).toList();
     }
 

@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.writes.Drift;
 import io.quarkiverse.raftconfig.writes.DriftSearch;
+import io.quarkiverse.raftconfig.writes.FlagChecks;
 import io.quarkiverse.raftconfig.writes.ImportSource;
 import io.quarkiverse.raftconfig.writes.RequiredTrials;
 import io.quarkiverse.raftconfig.writes.SourceMarks;
@@ -49,14 +50,19 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         WriteValidator validator = client.validator();
         // As in an export, so temporary values count as different only if the file changes what stays after them.
         ConfigTable table = state.lastingAt(revision);
-        FileSecrets secrets = new FileSecrets(table, validator.names());
+        FileSecrets secrets = new FileSecrets(table, validator.names(), file.values());
         ImportSource source = options.source();
         SourceMarks marks = source == null ? null : new SourceMarks(source, state.asOf(revision), validator.names());
 
         boolean overwrites = !options.keepsDrift() && options.guards().source() == null;
         List<Drift> kept = new ArrayList<>();
         Function<Change, @Nullable String> untried = untried(file, state, validator);
-        Function<Change, @Nullable String> obstacle = it -> rejected.getOrDefault(it.name(), untried.apply(it));
+        FlagChecks flags = new FlagChecks(validator.values(), table,
+                name -> options.replaces() && !file.values().containsKey(name));
+        Function<Change, @Nullable String> obstacle = it -> {
+            String ofFlag = flags.problem(it);
+            return ofFlag != null ? ofFlag : rejected.getOrDefault(it.name(), untried.apply(it));
+        };
         FileChanges possible = FileChanges.of(file, table, validator, obstacle, differences -> {
             if (marks != null && !overwrites) {
                 // The caller can't change the others, and may have no right to read who has.

@@ -4,6 +4,8 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.properties.name.LogLevel;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -19,11 +21,13 @@ import io.quarkiverse.raftconfig.writes.ImportSource;
  * @param replaces whether to remove properties that the file does not have
  * @param skipsRefused whether to leave out properties that can't be stored, and import the others
  * @param prefix of the stored names that it may change; empty for all
+ * @param isOfFlags whether the file is one of flagd
  * @param keepsSecrets whether to write only the secrets that the store lacks
  * @param source null if the file has none
  * @param keepsDrift whether to leave out what others have changed since the last import from the source
  */
-record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile application, String prefix, boolean keepsSecrets,
+record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile application, String prefix, boolean isOfFlags,
+        boolean keepsSecrets,
         boolean keepsLogLevels, @Nullable ImportSource source, boolean keepsDrift, Guards guards) {
 
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
@@ -33,9 +37,9 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
     /** Leaves room for the mark of the source, and for the words of an exemption. */
     private static final int COMMENT_LENGTH_MAX = 600;
 
-    static ImportOptions of(Call call, WriteRequest request) {
+    static ImportOptions of(Call call, WriteRequest request, boolean isOfFlags) {
         ApplicationFile application = ApplicationFile.ofImport(call);
-        String prefix = application.stored(call.prefix());
+        String prefix = application.stored(PropertyFiles.prefix(call, isOfFlags));
         String drift = call.oneOf("drift", "reject", "keep", "overwrite");
         ImportSource source = source(call, request, prefix);
         if (source == null && drift != null) {
@@ -44,7 +48,7 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
         Guards guards = new Guards(removalsMax(call), call.oneOf("unused", "reject") != null,
                 drift == null || drift.equals("reject") ? source : null);
         return new ImportOptions("replace".equals(call.oneOf("mode", "merge", "replace")),
-                call.oneOf("skip", "refused") != null, application, prefix, call.oneOf("secrets", "missing") != null,
+                call.oneOf("skip", "refused") != null, application, prefix, isOfFlags, call.oneOf("secrets", "missing") != null,
                 call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), guards);
     }
 
@@ -78,6 +82,11 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
     /** As for rights, the prefix ends where a segment does: a replace of {@code shop} must not remove {@code shopping.x}. */
     boolean covers(String name) {
         return Name.isBelow(prefix, name);
+    }
+
+    /** Whether a replace removes {@code stored} if the file lacks it. A file of flagd can't have other values than flags. */
+    boolean mayRemove(Property stored) {
+        return !isOfFlags || Flags.isValue(stored.value());
     }
 
     /** Whether {@code name} is left as it is, whatever the file has. */

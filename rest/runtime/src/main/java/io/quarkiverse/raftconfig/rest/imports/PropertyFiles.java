@@ -30,6 +30,7 @@ import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -42,6 +43,7 @@ import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.access.Selection;
 import io.quarkiverse.raftconfig.rest.files.FileFormat;
 import io.quarkiverse.raftconfig.rest.files.FileValues;
+import io.quarkiverse.raftconfig.rest.files.FlagdFile;
 import io.quarkiverse.raftconfig.rest.files.OtherContent;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
@@ -69,7 +71,7 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
  * exported file can be edited and imported again.
  */
 public final class PropertyFiles {
-    private static final String[] FORMATS = { "properties", "yaml", "json" };
+    private static final String[] FORMATS = { "properties", "yaml", "json", FlagdFile.FORMAT };
 
     private final Responses responses;
     private final WriteResponses writeResponses;
@@ -101,30 +103,51 @@ public final class PropertyFiles {
 
     public Uni<ResponseBuilder> export(Call call) {
         String named = call.oneOf("format", FORMATS);
+        boolean isOfFlags = FlagdFile.FORMAT.equals(named);
         ApplicationFile application = ApplicationFile.ofExport(call);
-        String prefix = application.stored(call.prefix());
+        String prefix = application.stored(prefix(call, isOfFlags));
         Long revision = call.revision("revision");
         Selection selection = Caller.of(call).select(prefix);
         ReadOptions options = call.readOptions();
-        FileFormat format = named != null ? FileFormat.of(named)
-                : FileFormat.of(MediaTypes.accepted(call.headers(), MediaTypes.TEXT, MediaTypes.JSON, MediaTypes.YAML));
+        FileFormat format = isOfFlags ? FileFormat.of(MediaTypes.accepted(call.headers(), MediaTypes.JSON, MediaTypes.YAML))
+                : named != null ? FileFormat.of(named)
+                        : FileFormat.of(MediaTypes.accepted(call.headers(), MediaTypes.TEXT, MediaTypes.JSON, MediaTypes.YAML));
         MediaTypes.accepted(call.headers(), format.type());
         // With the parameter, each format has a URL of its own.
-        int representation = named == null ? format.representation() : 0;
-        return client.read(options).flatMap(state -> responses.large(call.context(),
-                () -> file(format, application, selection, state.lastingAt(PropertyReads.at(revision, state).revision()),
-                        representation)));
+        int representation = named == null || (isOfFlags && format == FileFormat.YAML) ? format.representation() : 0;
+        return client.read(options).flatMap(state -> responses.large(call.context(), () -> {
+            ConfigTable table = state.lastingAt(PropertyReads.at(revision, state).revision());
+            List<Property> properties = exported(table, application, selection.prefix(), selection::has);
+            Predicate<String> isSecret = secretsIn(table, application);
+            String text = isOfFlags ? FlagdFile.of(properties, isSecret).write(format) : format.write(properties, isSecret);
+            return Response.ok(text.getBytes(StandardCharsets.UTF_8), format.type().withCharset("UTF-8")).header("ETag",
+                    ETags.of(table.revision(), representation));
+        }));
     }
 
-    private ResponseBuilder file(FileFormat format, ApplicationFile application, Selection selection, ConfigTable table,
-            int representation) {
+    /** The parameter {@code prefix}. A file of flagd has only flags. */
+    static String prefix(Call call, boolean isOfFlags) {
+        String prefix = call.prefix();
+        if (!isOfFlags || prefix.startsWith(Flags.PREFIX)) {
+            return prefix;
+        } else if (!prefix.isEmpty() && !Flags.PREFIX.equals(prefix + ".")) {
+            call.checks().addViolation("prefix", "must begin with " + Flags.PREFIX + " for format=flagd. For the flags of one "
+                    + "application, use the parameter application");
+        }
+        return Flags.PREFIX;
+    }
+
+    /** With the names that they have in the file. */
+    private List<Property> exported(ConfigTable table, ApplicationFile application, String prefix,
+            Predicate<String> isSelected) {
         // A list can be stored in two forms, of which the newer counts. An import would make both equally new.
         Set<String> former = shadows.inFormerForm(table.properties());
-        List<Property> properties = table.after(selection.prefix(), null)
-                .filter(it -> selection.has(it.name()) && !former.contains(it.name())).map(application::inFile).toList();
-        byte[] text = format.write(properties, name -> Views.isSecret(table.properties().get(application.stored(name)), names))
-                .getBytes(StandardCharsets.UTF_8);
-        return Response.ok(text, format.type().withCharset("UTF-8")).header("ETag", ETags.of(table.revision(), representation));
+        return table.after(prefix, null).filter(it -> isSelected.test(it.name()) && !former.contains(it.name()))
+                .map(application::inFile).toList();
+    }
+
+    private Predicate<String> secretsIn(ConfigTable table, ApplicationFile application) {
+        return name -> Views.isSecret(table.properties().get(application.stored(name)), names);
     }
 
     public Uni<ResponseBuilder> importFile(Call call) {
@@ -136,16 +159,20 @@ public final class PropertyFiles {
             call.checks().addViolation("ifMatch", "must be an ETag instead of * if there is an Idempotency-Key");
         }
         String named = call.oneOf("format", FORMATS);
-        ImportOptions options = ImportOptions.of(call, request);
+        ImportOptions options = ImportOptions.of(call, request, FlagdFile.FORMAT.equals(named));
         Caller caller = Caller.of(call);
         if (options.replaces()) {
             caller.requireWriteBelow(options.prefix());
         }
         call.throwIfInvalid();
-        FileFormat format = named != null ? FileFormat.of(named) : FileFormat.of(type);
+        FileFormat format = named == null || options.isOfFlags() ? FileFormat.of(type) : FileFormat.of(named);
         Charset declared = MediaTypes.charset(call.headers());
         byte[] sent = call.body();
         return Uni.createFrom().item(() -> TextDecoder.readFile(sent, declared, text -> {
+            if (options.isOfFlags()) {
+                return readFlags(format, text, options);
+            }
+            FlagdFile.reject(text, format, client.validator().limits().importBytes());
             if (named == null) {
                 format.rejectOthers(text);
             }
@@ -159,13 +186,25 @@ public final class PropertyFiles {
         });
     }
 
+    private SortedMap<String, @Nullable String> readFlags(FileFormat format, String text, ImportOptions options) {
+        OtherContent.rejectText(text, FileFormat.JSON);
+        ApplicationFile application = options.application();
+        application.requireOneApplication(application.running(builds.get()));
+        VisibleState state = client.state();
+        ConfigTable table = state.lastingAt(state.revision());
+        FlagdFile stored = FlagdFile.of(exported(table, application, options.prefix(), name -> true),
+                secretsIn(table, application));
+        long bytesMax = client.validator().limits().importBytes();
+        return application.stored(FlagdFile.read(text, format, bytesMax).values(stored, bytesMax).byName(), name -> false);
+    }
+
     /**
      * The values by name. A file without any is rejected, unless it is <code>{}</code>: it can come from a mistyped file name
      * or a failed export, and would remove all properties in mode replace.
      */
     private SortedMap<String, @Nullable String> read(FileFormat format, String text, ImportOptions options) {
         OtherContent.rejectText(text, format);
-        Predicate<String> isSecret = new FileSecrets(client.state().table(), names)::isSecret;
+        Predicate<String> isSecret = new FileSecrets(client.state().table(), names, Map.of())::isSecret;
         FileValues file = format.read(text, client.validator().limits().importBytes());
         List<Build> running = options.application().running(builds.get());
         options.application().requireOneApplication(running);
@@ -205,7 +244,7 @@ public final class PropertyFiles {
     private void requireSameValues(ImportOptions options, SortedMap<String, @Nullable String> inFile,
             SortedMap<String, @Nullable String> imported, ApplicationFile asRead) {
         SortedMap<String, @Nullable String> read = asRead.stored(inFile,
-                new FileSecrets(client.state().table(), names)::isSecret);
+                new FileSecrets(client.state().table(), names, Map.of())::isSecret);
         List<String> different = Stream.concat(imported.keySet().stream(), read.keySet().stream()).distinct().sorted()
                 .filter(it -> !Objects.equals(imported.get(it), read.get(it)) && options.covers(it)
                         && client.validator().canStore(it))

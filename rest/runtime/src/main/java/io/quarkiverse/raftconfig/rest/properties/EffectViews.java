@@ -6,10 +6,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +23,14 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.runtime.uses.Usages;
@@ -121,6 +126,37 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build,
         private Usage onAllInstances(Build of, String name, Usage ofOne) {
             Caveats announced = caveats.get().get(of);
             return announced == null ? ofOne : ofOne.heldBy(announced.placesThatHold(name));
+        }
+
+        /**
+         * Keeps {@code didYouMean} of a flag only if the write creates it, and the caller may read the similar one. The stored
+         * flags decide if no running application knows the name.
+         */
+        void suggestFlag(ObjectNode view, String name, boolean isNew, Rights rights) {
+            String similar = null;
+            if (isNew && written.size() <= Flags.SUGGESTED_CHANGES_MAX) {
+                List<Usage> users = verdicts.findings(name).values().stream().map(Finding::usage).filter(Usage::isUsed)
+                        .toList();
+                if (usages.schema().isFlag(name) && !usages.uses().isOfInactiveProfile(name)) {
+                    similar = usages.similarFlag(name, after());
+                } else {
+                    similar = users.isEmpty() ? similarStoredFlag(name) : users.get(0).didYouMean();
+                }
+            }
+            // Applications make their suggestion for each write of a flag.
+            Stream.concat(Stream.of(view), view.path("usedBy").valueStream())
+                    .filter(it -> Flags.isName(it.path("didYouMean").asText())
+                            && it.path("effect").asText().equals(Effect.LIVE.toString()))
+                    .forEach(it -> ((ObjectNode) it).remove("didYouMean"));
+            if (similar != null && rights.mayRead(similar)) {
+                view.put("didYouMean", similar);
+            }
+        }
+
+        private @Nullable String similarStoredFlag(String name) {
+            String profile = Name.of(name).profile();
+            return Flags.nearest(name, after().names().filter(it -> Flags.isName(it) && !it.equals(name))
+                    .filter(it -> Name.of(it).profile() == null || Objects.equals(Name.of(it).profile(), profile)));
         }
 
         /** What the application on this node would get for {@code property} after the write. */

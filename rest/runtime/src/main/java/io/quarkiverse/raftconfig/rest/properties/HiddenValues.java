@@ -45,7 +45,8 @@ record HiddenValues(Node node, NameRules names) {
                 .limit(SHOWN_MAX)
                 .forEach(
                         shared -> Views.putValue(view.withArray("hides").addObject().put("name", shared.name()), shared.value(),
-                                names.isSecret(shared.name()) || Views.isSecret(stored.find(shared.name()), names)
+                                (names.isSecret(shared.name()) && !names.isReadableFlag(shared.name(), shared.value()))
+                                        || Views.isSecret(stored.find(shared.name()), names)
                                         || !rights.mayRead(shared.name())));
     }
 }

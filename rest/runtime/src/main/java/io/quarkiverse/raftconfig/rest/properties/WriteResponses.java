@@ -29,6 +29,7 @@ import io.quarkiverse.raftconfig.cluster.node.Cluster;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -100,7 +101,7 @@ public final class WriteResponses {
         ObjectNode view = withEffect(property == null ? Views.removal(result.name(), revision, result.existed())
                 : Views.property(property, names), result.name(), write, winner);
         if (property != null) {
-            addHidden(request, view, result.name(), write);
+            addNotes(request, view, property, !result.existed(), write);
         }
         PlannedChange planned = state.planOf(result.name());
         if (planned != null && planned.revision() == revision) {
@@ -119,13 +120,18 @@ public final class WriteResponses {
             ObjectNode item = withEffect(Views.change(change, names), change.name(), write,
                     property == null ? null : write.winner(property));
             if (property != null) {
-                addHidden(request, item, change.name(), write);
+                addNotes(request, item, property, change.before() == null, write);
             }
             list.add(item);
         }
     }
 
-    private void addHidden(WriteRequest request, ObjectNode view, String name, EffectViews.OfWrite write) {
+    /** The shared values that {@code property} hides, and a flag with a similar name. */
+    private void addNotes(WriteRequest request, ObjectNode view, Property property, boolean isNew, EffectViews.OfWrite write) {
+        String name = property.name();
+        if (Flags.isName(name) && (Flags.isValue(property.value()) || view.path("effect").asText().equals("live"))) {
+            write.suggestFlag(view, name, isNew, request.caller().rights());
+        }
         hidden.add(view, name, write::after, Stream.concat(Stream.of(build), write.buildsWithProfileOf(name).stream()).toList(),
                 request.caller().rights());
     }
@@ -157,9 +163,9 @@ public final class WriteResponses {
         state.differenceOf(proposal).changes().forEach(it -> values.put(it.name(), it.after()));
         EffectViews.OfWrite write = effects.of(values, written.verdicts());
         for (JsonNode change : proposed.path("changes")) {
-            String name = change.path("name").asText();
-            if (values.get(name) != null) {
-                addHidden(request, (ObjectNode) change, name, write);
+            Property property = values.get(change.path("name").asText());
+            if (property != null) {
+                addNotes(request, (ObjectNode) change, property, state.find(property.name()) == null, write);
             }
         }
         view.set("proposal", proposed);

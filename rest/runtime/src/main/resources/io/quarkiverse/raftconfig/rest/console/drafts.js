@@ -4,6 +4,7 @@ import { Part } from './part.js';
 import { dateTime } from './parts.js';
 import { mustBeSecret, violations } from './problems.js';
 import { secrecy } from './secrecy.js';
+import { profiled } from './names.js';
 import { t } from './texts.js';
 import { ownName } from './uses.js';
 import { make } from './writes.js';
@@ -220,7 +221,7 @@ export class Drafts extends Part {
             notes.push(t('notUsed', { what: ownName(session) }));
         }
         if (didYouMean) {
-            notes.push(t('didYouMean', { name: didYouMean }));
+            notes.push(t(profiled(name)[1].startsWith('flags.') ? 'flag.similar' : 'didYouMean', { name: didYouMean }));
         }
         return [...notes, ...sideEffects([change]), ...missingChecks(checked)].join(' ');
     }

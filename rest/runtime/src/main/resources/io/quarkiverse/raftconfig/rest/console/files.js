@@ -24,6 +24,7 @@ const forget = (/** @type {any} */ event) => (event.target.value = '');
  * @typedef {object} Import
  * @property {File} file
  * @property {string} [format]
+ * @property {boolean} [isOfFlags] whether it is a file of flagd
  * @property {string} [comment] why it is imported
  * @property {string} [prefix] of the names that it may change
  * @property {string} [profile] whose values it takes, in the file of one application
@@ -102,6 +103,12 @@ export class Files extends Part {
             wanted.eTag = await this.app.storeETag();
             wanted.preview = await this.#send(wanted, true);
         } catch (failure) {
+            const namesFlagd =
+                failure instanceof Problem && failure.violations.some(({ message }) => message.endsWith('format=flagd'));
+            if (namesFlagd && !wanted.isOfFlags && this.#import === wanted) {
+                await this.read(file, { ...options, isOfFlags: true }, problem);
+                return;
+            }
             wanted.problem = failure instanceof Problem ? importProblem(failure) : this.app.explain(failure);
             const hint = lineHint(await file.text(), wanted.problem);
             wanted.problem += hint ? `\n${hint}` : '';
@@ -116,7 +123,7 @@ export class Files extends Part {
      */
     async #send({ file, format = '', prefix, profile, source, commit, comment, eTag = '', ...options }, dryRun) {
         const query = {
-            format,
+            format: options.isOfFlags ? 'flagd' : format,
             dryRun,
             application: this.#application,
             profile,
@@ -219,6 +226,7 @@ export class Files extends Part {
         const application = this.#application;
         const prefixes = application ? [''] : frame.prefixes;
         const scope = application ? 'own' : prefixes.includes('') && frame.name ? 'all' : '';
+        const hasFlags = this.app.properties.stored.some(({ name }) => name.startsWith(`${choice.ownPrefix}flags.`));
         const choose = (/** @type {any} */ event) => event.target.files[0] && this.#restore(event.target.files[0]);
         return html`<section class="page">
             ${frame.isWritable ? this.#importing() : nothing}
@@ -235,6 +243,13 @@ export class Files extends Part {
                             </button>`,
                     ),
                 )}
+                ${hasFlags
+                    ? html`<button
+                          @click=${() => this.#download('export', { format: 'flagd', application }, this.#name('flagd.json'))}
+                      >
+                          ${t('flag.export')}
+                      </button>`
+                    : nothing}
             </p>
             ${session.caller.admin && !frame.name
                 ? html`<h2>${t('backup')}</h2>

@@ -7,6 +7,7 @@ import { approvalNote, effects } from './effects.js';
 import { conflict } from './conflict.js';
 import { allowed } from './constraints.js';
 import { valueField } from './field.js';
+import { flagControls } from './flags.js';
 import { profiled } from './names.js';
 import { Part } from './part.js';
 import { afterPause, author, changeList, problem, reason, time, triedMark, value, whyField } from './parts.js';
@@ -271,6 +272,7 @@ export class PropertyView extends Part {
             }
         };
         return html`<form class="editor" @submit=${submit}>
+            ${flagControls(this.app, name, edit)}
             <div class="field"><label for="value">${t('value')}</label> ${keyed(name, valueField(this.app, name, edit))}</div>
             ${secretField(this.app, property)}
             ${!draft && property.value && hasHidden(property.value)

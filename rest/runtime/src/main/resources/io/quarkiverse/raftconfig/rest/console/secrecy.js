@@ -1,4 +1,5 @@
 import { html, nothing } from './lit/lit-html.js';
+import { isFlag } from './flags.js';
 import { t } from './texts.js';
 
 /**
@@ -10,7 +11,7 @@ import { t } from './texts.js';
 export function secretField({ choice, drafts, properties }, { name, masked, revision }) {
     const isSecret = drafts.secrets.has(name);
     // A log level or a switch has only a few possible values.
-    const isChoice = properties.declarations(name).some(({ values }) => values);
+    const isChoice = properties.declarations(name).some(({ values }) => values) || isFlag(properties, name);
     if (!choice.isShared || isChoice || (masked && !isSecret) || drafts.all.get(name)?.value === null) {
         return nothing;
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keptBy the places that keep the old value until a restart
  * @param ignoredBy the places that never get a stored value
- * @param didYouMean for an unused name, a similar one that the application uses
+ * @param didYouMean for an unused name or a new flag, a similar one that the application uses
  * @param shadowedBy what the application gets instead; null if nothing overrides the property
  * @param remaining the elements of its list or map that the application still gets from a lower source
  */
@@ -41,6 +41,10 @@ public record Usage(Effect effect, List<String> keptBy, List<String> ignoredBy, 
 
     public boolean isUsed() {
         return effect != Effect.UNUSED;
+    }
+
+    public Usage suggesting(@Nullable String name) {
+        return new Usage(effect, keptBy, ignoredBy, name, shadowedBy, remaining);
     }
 
     public Usage withRemaining(List<String> elements) {

@@ -1,0 +1,110 @@
+package io.quarkiverse.raftconfig.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.BitSet;
+
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
+
+import io.quarkiverse.raftconfig.it.cluster.Cluster;
+import io.quarkiverse.raftconfig.it.cluster.Replica;
+
+/** Feature flags in the ready-made store. */
+class ConsoleFlagsIT {
+
+    @RegisterExtension
+    static final SharedStore STORE = new SharedStore(1);
+
+    @Test
+    void turnsAFlagToAFifthOfTheUsersAndOff() {
+        // given a running service, and a flag that is not stored yet
+        Replica orders = STORE.follower("orders", "orders-1");
+        orders.useApp(Path.of(System.getProperty("console.orders")));
+        orders.start();
+        orders.awaitReady(Cluster.START_TIMEOUT);
+        Visitor alice = open("orders", "flags.new-checkout");
+        alice.sees("a flag: true, false, a percentage");
+        alice.sees("not set: the code decides");
+
+        // when she moves the slider
+        alice.page().getByRole(AriaRole.SLIDER).fill("20");
+        alice.sees("for 20 % of the users");
+        alice.pictures("flag");
+        alice.button("Save").click();
+
+        // then the service has it
+        await().atMost(Cluster.START_TIMEOUT)
+                .untilAsserted(() -> Assertions.assertThat(users(orders)).isBetween(19_000, 21_000));
+        assertThat(alice.button("Save")).isDisabled();
+
+        // and the switch turns it off
+        switchOf(alice).uncheck();
+        alice.button("Save").click();
+        await().atMost(Cluster.START_TIMEOUT).until(() -> users(orders) == 0);
+        Assertions.assertThat(STORE.values()).containsEntry("%orders.flags.new-checkout", "false");
+
+        // and a typo is noticed before it is saved
+        Visitor bob = open("orders", "flags.new-chekout");
+        switchOf(bob).check();
+        bob.sees("This creates a new flag. Did you mean %orders.flags.new-checkout?");
+    }
+
+    @Test
+    void importsAFileOfFlagdAndChoosesAVariant() {
+        // given an application that does not run
+        STORE.put("alice", "%billing.currency", "EUR");
+        Visitor alice = STORE.visitor("alice").open("");
+        alice.choose("billing");
+        alice.go("Files");
+
+        // when
+        alice.page().locator("input[type=file]").first().setInputFiles(new FilePayload("flags.json", "application/json", """
+                {"flags": {"limit": {"description": "Items in a <b>cart</b>", "state": "ENABLED", "defaultVariant": "few",
+                  "variants": {"few": 10.0, "many": 9007199254740993}}}}""".getBytes(StandardCharsets.UTF_8)));
+        alice.find("button.primary", "Import").click();
+        alice.select("flags.limit");
+
+        // then
+        assertThat(alice.page().locator(".flag p")).hasText("Items in a <b>cart</b>");
+        alice.find(".flag label", "many").click();
+        alice.pictures("flag-rules");
+        alice.button("Save").click();
+        await().atMost(Cluster.START_TIMEOUT)
+                .untilAsserted(() -> Assertions.assertThat(STORE.values().get("%billing.flags.limit"))
+                        .contains("\"defaultVariant\":\"many\"", "{\"few\":10.0,\"many\":9007199254740993}"));
+        alice.go("Files");
+        Download export = alice.page().waitForDownload(() -> alice.button("Flags for flagd").click());
+        Assertions.assertThat(export.path()).content().contains("\"limit\" : {");
+    }
+
+    private static Visitor open(String application, String name) {
+        Visitor visitor = STORE.visitor("alice").open("");
+        visitor.choose(application);
+        visitor.go("Properties");
+        visitor.button("New property").click();
+        visitor.page().getByLabel("Name").fill(name);
+        visitor.button("Next").click();
+        return visitor;
+    }
+
+    private static Locator switchOf(Visitor visitor) {
+        return visitor.page().getByRole(AriaRole.SWITCH);
+    }
+
+    /** Of 100,000. */
+    private static int users(Replica orders) {
+        String bits = orders.ask(Cluster.START_TIMEOUT, "GET", "/flags/new-checkout/users", null).body();
+        return BitSet.valueOf(Base64.getDecoder().decode(bits)).cardinality();
+    }
+}
