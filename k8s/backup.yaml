@@ -34,7 +34,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: backup
-              image: curlimages/curl:8.15.0
+              image: docker.io/curlimages/curl:8.15.0
               env:
                 - name: BACKUP_URL
                   value: http://shop/raft-config/v1/backup

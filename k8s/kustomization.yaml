@@ -13,11 +13,13 @@ resources:
 # components: [openshift]
 # With a native executable (on OpenShift: [openshift, native]):
 # components: [native]
+# In the ambient mode of Istio:
+# components: [ambient]
 labels:
   - pairs:
       app.kubernetes.io/part-of: shop
 images:
-  # Your image of the application, such as registry.example.com/shop and "1.2.3".
+  # Your image of the application, with its registry: CRI-O 1.34 rejects a short name that several registries could have.
   - name: shop
-    newName: shop
+    newName: registry.example.com/shop
     newTag: latest

@@ -1,5 +1,6 @@
 # Only the replicas reach the peer port. HTTP is open to anyone who reaches the pods. If the application is built with
 # quarkus.raft-config.rest.security=none, they can change every property: restrict HTTP here too, or block /raft-config at the ingress.
+# Keep the ports as numbers. OVN-Kubernetes, the default of OpenShift, takes a name for all ports or, in later versions, for none.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -19,7 +20,7 @@ spec:
               app.kubernetes.io/name: shop
       ports:
         - protocol: TCP
-          port: peer
+          port: 7420
     - ports:
         - protocol: TCP
-          port: http
+          port: 8080

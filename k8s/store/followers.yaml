@@ -19,4 +19,4 @@ spec:
               raft-config.quarkiverse.io/follower: "true"
       ports:
         - protocol: TCP
-          port: followers
+          port: 7431

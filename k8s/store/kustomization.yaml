@@ -11,6 +11,8 @@ images:
     newTag: "1"
 # On OpenShift:
 # components: [../openshift]
+# In the ambient mode of Istio:
+# components: [../ambient]
 resources:
   - members.yaml
   - followers.yaml

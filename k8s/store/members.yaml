@@ -213,10 +213,10 @@ spec:
               app.kubernetes.io/name: raft-config
       ports:
         - protocol: TCP
-          port: peer
+          port: 7420
     - ports:
         - protocol: TCP
-          port: http
+          port: 8080
 ---
 apiVersion: batch/v1
 kind: CronJob
@@ -247,7 +247,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: backup
-              image: curlimages/curl:8.15.0
+              image: docker.io/curlimages/curl:8.15.0
               env:
                 - name: BACKUP_URL
                   value: http://raft-config/raft-config/v1/backup

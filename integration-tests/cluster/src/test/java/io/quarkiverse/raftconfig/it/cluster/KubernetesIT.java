@@ -440,7 +440,8 @@ class KubernetesIT {
         Files.createDirectories(copy.resolve("openshift"));
         for (String file : Stream.concat(Manifests.files().stream(), Stream.of("openshift/kustomization.yaml")).toList()) {
             Files.writeString(copy.resolve(file),
-                    Files.readString(Manifests.DIRECTORY.resolve(file)).replace("newTag: latest", "newTag: \"1\""));
+                    Files.readString(Manifests.DIRECTORY.resolve(file)).replace("newTag: latest", "newTag: \"1\"")
+                            .replace("newName: registry.example.com/shop", "newName: shop"));
         }
         return copy;
     }

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
@@ -213,6 +215,33 @@ class ManifestsTest {
         assertThat(toPeerPort.get(0).getFrom().get(0).getIpBlock()).isNull();
     }
 
+    /** OVN-Kubernetes takes a rule with a named port for all ports or, in later versions, ignores the rule. */
+    @Test
+    void policiesHaveTheNumbersOfThePorts() throws IOException {
+        assertThat(inAllManifests("(?ms)^kind: NetworkPolicy$(.*?)(?:^---|\\z)").flatMap(it -> matches("port: (.*)", it)))
+                .containsOnly(String.valueOf(port("http")), String.valueOf(port("peer")), "7431");
+    }
+
+    /** Istio's ambient mode sends all traffic between pods to that port, so it gets around the rules for the others. */
+    @Test
+    void onlyTheComponentForIstioOpensItsTunnel() throws IOException {
+        assertThat(Files.readString(Manifests.DIRECTORY.resolve("ambient/kustomization.yaml"))).contains("port: 15008");
+        assertThat(inAllManifests("port: (15008)")).hasSize(1);
+    }
+
+    /** CRI-O 1.34 and Podman reject a short name if several registries could have it. */
+    @Test
+    void imagesNameTheirRegistry() throws IOException {
+        // given the names that a kustomization replaces, and the stages of a Dockerfile
+        List<String> replaced = inAllManifests("- name: (\\S+)\\s+newName:").toList();
+        Stream<String> images = inAllManifests("(?m)^(?: *image:|FROM) (\\S+)")
+                .filter(it -> !it.startsWith("java-") && !replaced.contains(it));
+
+        // then all other names begin with a host, and so do the replacements
+        assertThat(Stream.concat(images, inAllManifests("newName: (\\S+)"))).hasSizeGreaterThan(5)
+                .allMatch(it -> it.matches("[\\w-]+(\\.[\\w-]+)+/.+"));
+    }
+
     @Test
     void theStoreHasTheSameManifestsUnderItsOwnName() throws IOException {
         List<String> renamed = new ArrayList<>();
@@ -228,6 +257,21 @@ class ManifestsTest {
         }
 
         assertThat(members).as("update it with -Draft.manifests=write").hasContent(expected);
+    }
+
+    /** The first group of each match, in all files below {@code k8s/} and in the Dockerfile of the store. */
+    private static Stream<String> inAllManifests(String pattern) throws IOException {
+        List<String> texts = new ArrayList<>(List.of(Files.readString(Manifests.DIRECTORY.resolveSibling("store/Dockerfile"))));
+        try (Stream<Path> files = Files.walk(Manifests.DIRECTORY)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                texts.add(Files.readString(file));
+            }
+        }
+        return texts.stream().flatMap(text -> matches(pattern, text));
+    }
+
+    private static Stream<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(it -> it.group(1));
     }
 
     private static PodSpec pod() throws IOException {
