@@ -88,6 +88,7 @@
         <surefire-plugin.version>3.5.3</surefire-plugin.version>
         <install-plugin.version>3.1.4</install-plugin.version>
         <deploy-plugin.version>3.1.4</deploy-plugin.version>
+        <release-plugin.version>3.1.1</release-plugin.version>
         <site-plugin.version>3.21.0</site-plugin.version>
         <enforcer-plugin.version>3.6.1</enforcer-plugin.version>
         <dependency-plugin.version>3.8.1</dependency-plugin.version>
@@ -424,6 +425,16 @@
                     <groupId>io.quarkus</groupId>
                     <artifactId>quarkus-config-doc-maven-plugin</artifactId>
                     <version>${config-doc-plugin.version}</version>
+                </plugin>
+                <plugin>
+                    <!-- The workflow of Quarkiverse expects a tag that is only the version, and pushes it itself. -->
+                    <artifactId>maven-release-plugin</artifactId>
+                    <version>${release-plugin.version}</version>
+                    <configuration>
+                        <autoVersionSubmodules>true</autoVersionSubmodules>
+                        <tagNameFormat>@{project.version}</tagNameFormat>
+                        <pushChanges>false</pushChanges>
+                    </configuration>
                 </plugin>
             </plugins>
         </pluginManagement>
@@ -799,7 +810,25 @@
         </profile>
         <profile>
             <!-- Sources, Javadoc, SBOMs and signatures, for .ci/release. -->
+            <!-- Quarkiverse deploys with -DperformRelease, and signs the files afterwards. -->
+            <id>quarkiverse</id>
+            <activation>
+                <property>
+                    <name>performRelease</name>
+                </property>
+            </activation>
+            <properties>
+                <gpg.skip>true</gpg.skip>
+            </properties>
+        </profile>
+        <profile>
+            <!-- With -DperformRelease, Maven adds executions for sources and Javadoc. These have the same ids, so each runs once. -->
             <id>release</id>
+            <activation>
+                <property>
+                    <name>performRelease</name>
+                </property>
+            </activation>
             <build>
                 <plugins>
                     <plugin>
@@ -807,6 +836,7 @@
                         <version>${source-plugin.version}</version>
                         <executions>
                             <execution>
+                                <id>attach-sources</id>
                                 <goals>
                                     <goal>jar-no-fork</goal>
                                 </goals>
@@ -818,6 +848,7 @@
                         <version>${javadoc-plugin.version}</version>
                         <executions>
                             <execution>
+                                <id>attach-javadocs</id>
                                 <goals>
                                     <goal>jar</goal>
                                 </goals>

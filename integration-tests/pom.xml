@@ -28,6 +28,7 @@
     <properties>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
         <!-- All sources of these modules are test code. -->
         <errorprone.of-main>${errorprone.of-tests}</errorprone.of-main>
     </properties>

@@ -58,4 +58,5 @@ jobs:
       - name: Build the image of the store
         run: |
           ./mvnw -B package -Dquickly -pl store -am
-          docker build store
+          docker buildx create --use
+          docker buildx build --platform linux/amd64,linux/arm64 store

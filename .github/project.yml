@@ -1,0 +1,4 @@
+# Merging a pull request that changes this file releases current-version: see "Release" in CONTRIBUTING.md.
+release:
+  current-version: "0.1.0"
+  next-version: "0.2.0-SNAPSHOT"
