@@ -26,6 +26,8 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
     private static final String FOLLOWERS_PORT = "7431";
     /** Enough to take the values of a member without a majority. */
     private static final String TIMEOUT = "15s";
+    /** The default of Quarkus for the container that waits for the Job. */
+    private static final String WAIT_IMAGE = "groundnuty/k8s-wait-for:";
 
     private final Workload workload;
 
@@ -55,7 +57,14 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
                         });
             }
         }
+        workload.pods(items).forEach(it -> nameRegistry(it.getSpec()));
         list.withItems(items);
+    }
+
+    /** CRI-O 1.34 rejects a short name if several registries could have it, and then no pod starts. */
+    private static void nameRegistry(PodSpec pod) {
+        pod.getInitContainers().stream().filter(it -> it.getImage() != null && it.getImage().startsWith(WAIT_IMAGE))
+                .forEach(it -> it.setImage("docker.io/" + it.getImage()));
     }
 
     /** The manifest may have Jobs of the user, also incomplete ones. */

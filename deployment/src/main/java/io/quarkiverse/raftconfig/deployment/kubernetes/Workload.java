@@ -40,6 +40,10 @@ record Workload(String name, SmallRyeConfig config) {
         return new PodSettings(container(pod), config);
     }
 
+    List<PodTemplateSpec> pods(List<HasMetadata> manifest) {
+        return manifest.stream().filter(this::owns).flatMap(it -> pod(it).stream()).toList();
+    }
+
     /** The pods of the application, and of its migrations, that follow a cluster. */
     List<PodTemplateSpec> followers(List<HasMetadata> manifest) {
         return manifest.stream().filter(it -> owns(it) || (it instanceof Job job && InitJobDecorator.isInitJob(job)))

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Test;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -48,6 +49,20 @@ class InitJobDecoratorTest {
     void followsWhatADeploymentOfFollowersFollows() {
         assertThat(ofJob(decorated(job(INIT, new EnvVar(FOLLOW, "store:7431", null))))).containsEntry(FOLLOW, "store:7431")
                 .containsEntry("QUARKUS_RAFT_CONFIG_STARTUP_MODE", "best-effort");
+    }
+
+    @Test
+    void theImageThatWaitsForTheJobNamesItsRegistry() {
+        // given the default of Quarkus, and an image of the user
+        StatefulSet set = new StatefulSetBuilder(set()).editSpec().editTemplate().editSpec()
+                .addNewInitContainer().withImage("groundnuty/k8s-wait-for:no-root-v1.7").endInitContainer()
+                .addNewInitContainer().withImage("mine:1").endInitContainer().endSpec().endTemplate().endSpec().build();
+
+        List<HasMetadata> manifest = decorated(job(INIT), set);
+
+        // then only the first one changes
+        assertThat(one(StatefulSet.class, manifest).getSpec().getTemplate().getSpec().getInitContainers())
+                .extracting(Container::getImage).containsExactly("docker.io/groundnuty/k8s-wait-for:no-root-v1.7", "mine:1");
     }
 
     @Test
