@@ -40,7 +40,7 @@ enum Rule {
     PLANNABLE,
     /** The application on this node could still start (ADR 0095). */
     NEXT_START,
-    /** The other applications can use the new values, and could still start (ADR 0091 and 0104). */
+    /** The other applications can use the new values, and could still start (ADR 0091). */
     OTHER_APPLICATIONS,
 
     // The following rules see the verdicts of the other applications.

@@ -34,7 +34,7 @@ import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 
 /**
- * The application on this node, as other nodes ask it (ADR 0104). Thread-safe. {@link #judge} takes these steps, and
+ * The application on this node, as other nodes ask it (ADR 0091). Thread-safe. {@link #judge} takes these steps, and
  * {@link InquiryChecks} has their code:
  *
  * <pre>
