@@ -9,7 +9,7 @@
     </parent>
     <artifactId>quarkus-raft-config-it-live</artifactId>
     <name>Quarkus Raft Config - Integration Tests - Live</name>
-    <description>An application whose beans, REST clients, jobs, pools and caches follow changes</description>
+    <description>An application whose beans, REST clients, jobs, pools and caches are live</description>
 
     <properties>
         <skipPackaging>${skipThorough}</skipPackaging>

@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig;
 
 /**
  * A write with {@link WriteOptions#awaitingBeans} was made, but a bean, setting or live value of this instance has rejected its
- * values, or has not followed within the timeout. The values stay in the store.
+ * values, or does not use them within the timeout. The values stay in the store.
  */
 public final class NotFollowed extends RaftConfigException {
     private static final long serialVersionUID = 1L;

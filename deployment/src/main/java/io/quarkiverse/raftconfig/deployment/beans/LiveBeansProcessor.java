@@ -109,7 +109,7 @@ public final class LiveBeansProcessor {
             if (beans.stream()
                     .anyMatch(it -> LivePoints.isScoped(it) && !staying.stays(it) && it.hasType(DotName.createSimple(name)))) {
                 LOG.warnf(
-                        "quarkus.raft-config.live-exclude names %s, which still follows changes. The setting does not apply to "
+                        "quarkus.raft-config.live-exclude names %s, which is still live. The setting does not apply to "
                                 + "@ConfigScoped beans, mappings and REST clients.",
                         name);
             }

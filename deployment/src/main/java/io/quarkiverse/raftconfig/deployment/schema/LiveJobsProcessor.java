@@ -48,7 +48,7 @@ public final class LiveJobsProcessor {
                     .constructors().methods().fields().build());
             proxies.produce(new NativeImageProxyDefinitionBuildItem("io.quarkus.scheduler.Scheduled"));
         } else if (areWanted(config, capabilities)) {
-            LOG.warn("Jobs can't follow changes with this version of Quarkus, so a new schedule needs a restart. "
+            LOG.warn("Jobs can't be live with this version of Quarkus, so a new schedule needs a restart. "
                     + "Update quarkus-raft-config.");
         }
     }

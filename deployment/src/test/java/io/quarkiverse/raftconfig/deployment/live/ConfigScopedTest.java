@@ -382,7 +382,7 @@ class ConfigScopedTest {
         WriteOptions briefly = AWAITING.withTimeout(Duration.ofMillis(300));
         await().atMost(ONE_MINUTE)
                 .untilAsserted(() -> assertThatThrownBy(() -> store.put("fragile.mode", "hang too long", briefly))
-                        .isInstanceOf(NotFollowed.class).hasMessageContaining("have not followed within"));
+                        .isInstanceOf(NotFollowed.class).hasMessageContaining("have no new values after"));
 
         Fragile.GATE.release();
         updates.catchUp().join();

@@ -122,7 +122,7 @@ class UnchangedBeansTest {
                         "Labels: it produces beans, which would keep their values",
                         "Lender: it can look up the @Dependent bean Lease: it has @PreDestroy",
                         "Prices: it has the decorator CountingPrices: its field count may have state");
-        assertThat(records.get(1).getMessage()).contains("still follows changes");
+        assertThat(records.get(1).getMessage()).contains("is still live");
         assertThat(records.get(1).getParameters()).containsExactly(Waiting.class.getName());
     }
 

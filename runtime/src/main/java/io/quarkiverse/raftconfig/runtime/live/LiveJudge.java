@@ -44,6 +44,6 @@ public class LiveJudge implements Judge {
 
     @Override
     public String looksAt() {
-        return "beans and settings that follow changes";
+        return "live beans and settings";
     }
 }

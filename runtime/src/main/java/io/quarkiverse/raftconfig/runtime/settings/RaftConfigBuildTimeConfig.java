@@ -22,10 +22,9 @@ public interface RaftConfigBuildTimeConfig {
     boolean enabled();
 
     /**
-     * What follows changes without a change of code: `safe`, `all`, or a list of `beans`, `mappings`, `rest-clients`, `jobs`,
-     * `pools`,
-     * `caches` and `fault-tolerance`. The settings of Quarkus that follow can then be stored. Those of Fault Tolerance can be
-     * stored too, but need a restart.
+     * What gets new values without a restart or a change of code: `safe`, `all`, or a list of `beans`, `mappings`,
+     * `rest-clients`, `jobs`, `pools`, `caches` and `fault-tolerance`. Their settings of Quarkus can then be stored. Those of
+     * Fault Tolerance need a restart.
      */
     Optional<Set<Live>> live();
 
@@ -67,7 +66,7 @@ public interface RaftConfigBuildTimeConfig {
     }
 
     enum Live {
-        /** As `all`, but a property follows only if all places that have read it do. */
+        /** As `all`, but a property is live only if all places that have read it are. */
         SAFE,
         /** Everything below. */
         ALL,

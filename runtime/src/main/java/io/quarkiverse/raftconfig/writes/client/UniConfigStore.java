@@ -113,7 +113,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
         return client.awaitApplication(revision, timeout).invoke(answer -> {
             String made = "revision " + revision + " was written, but ";
             List<RejectedValues> rejected = answer
-                    .orElseThrow(() -> new NotFollowed(made + "the beans have not followed within " + timeout, revision));
+                    .orElseThrow(() -> new NotFollowed(made + "the beans have no new values after " + timeout, revision));
             if (!rejected.isEmpty()) {
                 throw new NotFollowed(made + rejected.stream()
                         .map(it -> it.place() + " can't use " + String.join(", ", it.names()) + " (" + it.reason() + ")")

@@ -91,7 +91,7 @@ public final class MemberQuestions extends NodePart {
         }
         return waits.until(caughtUp::isDone, deadlineMillis).thenApply(reason -> {
             if (reason != null || caughtUp.isCompletedExceptionally()) {
-                return new PeerResponse.Failed(RequestFailure.NO_LEADER, "the application did not follow the revision in time");
+                return new PeerResponse.Failed(RequestFailure.NO_LEADER, "the application did not use the revision in time");
             }
             List<RejectedValues> places = caughtUp.join().stream().map(it -> new RejectedValues(it.place(), it.reason(),
                     it.names().stream().limit(REJECTED_NAMES_MAX).toList())).toList();

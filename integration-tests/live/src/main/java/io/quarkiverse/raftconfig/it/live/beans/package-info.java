@@ -1,4 +1,4 @@
-/** Beans and REST clients that follow changes. */
+/** Live beans and REST clients. */
 @NullMarked
 package io.quarkiverse.raftconfig.it.live.beans;
 
