@@ -364,7 +364,7 @@
                     </execution>
                 </executions>
             </plugin>
-            <!-- The reference of all settings, from their Javadoc. -->
+            <!-- The reference of all settings, from their Javadoc. SettingsPageTest adds anchors, and compares it with docs/reference. -->
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-config-doc-maven-plugin</artifactId>
@@ -376,7 +376,7 @@
                         </goals>
                         <configuration>
                             <format>markdown</format>
-                            <targetDirectory>${maven.multiModuleProjectDirectory}/docs/reference</targetDirectory>
+                            <targetDirectory>${project.build.directory}/reference</targetDirectory>
                         </configuration>
                     </execution>
                 </executions>

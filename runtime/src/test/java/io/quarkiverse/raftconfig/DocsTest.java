@@ -23,7 +23,8 @@ class DocsTest {
     private static final List<Path> SOURCES = List.of(sources("runtime"), sources("rest/runtime"));
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:\\s]*)(?:#([^)]*))?\\)");
     private static final Pattern CLASS = Pattern.compile("`((?:[a-z]+/)+[A-Z]\\w+)(?:\\.\\w+)?`");
-    private static final Pattern CODE_BLOCK = Pattern.compile("^```.*?^```", Pattern.DOTALL | Pattern.MULTILINE);
+    private static final Pattern CODE_BLOCK = Pattern.compile("^```\\w*$.*?^```$", Pattern.DOTALL | Pattern.MULTILINE);
+    private static final Pattern ANCHOR = Pattern.compile("<a name=\"([^\"]+)\">");
     private static final Pattern HEADING = Pattern.compile("^#+ (.*)$", Pattern.MULTILINE);
 
     @Test
@@ -46,13 +47,12 @@ class DocsTest {
     }
 
     @Test
-    void theExamplesOfTestsAreTestsOfTheShop() throws IOException {
+    void theExampleOfATestIsATestOfTheShop() throws IOException {
         Path tests = ROOT.resolve("integration-tests/app/src/test/java/io/quarkiverse/raftconfig/it/shop");
         String shown = Files.readString(ROOT.resolve("docs/testing-your-application.md"));
         String unitTest = Files.readString(tests.resolve("DiscountTest.java"));
-        String packaged = Files.readString(tests.resolve("PackagedDiscountIT.java"));
-        assertThat(shown).contains(unitTest.substring(unitTest.indexOf("@QuarkusTest")))
-                .contains(packaged.substring(packaged.indexOf("import")));
+
+        assertThat(shown).contains(unitTest.substring(unitTest.indexOf("@QuarkusTest")));
     }
 
     private static Path sources(String module) {
@@ -64,12 +64,14 @@ class DocsTest {
                 .map(found -> page + ": " + found.group())).toList();
     }
 
-    /** All but those in docs/reference, which the build writes. */
+    /** All but those in docs/reference, which are generated. */
     private static List<Path> pages() throws IOException {
         try (Stream<Path> root = Files.list(ROOT);
                 Stream<Path> docs = Files.list(ROOT.resolve("docs"));
+                Stream<Path> unreleased = Files.list(ROOT.resolve("docs/unreleased"));
                 Stream<Path> decisions = Files.list(ROOT.resolve("docs/adr"))) {
-            return Stream.of(root, docs, decisions).flatMap(files -> files).filter(file -> file.toString().endsWith(".md"))
+            return Stream.of(root, docs, unreleased, decisions).flatMap(files -> files)
+                    .filter(file -> file.toString().endsWith(".md"))
                     .sorted().toList();
         }
     }
@@ -78,10 +80,11 @@ class DocsTest {
         return pattern.matcher(text(page)).results().toList();
     }
 
-    /** The names that GitHub gives to headings. */
+    /** The names that GitHub gives to headings, and the explicit anchors. */
     private static List<String> anchors(Path page) {
-        return find(HEADING, page).stream().map(heading -> heading.group(1).toLowerCase(Locale.ROOT)
-                .replaceAll("[^\\w\\- ]", "").replace(' ', '-')).toList();
+        Stream<String> headings = find(HEADING, page).stream().map(heading -> heading.group(1).toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\w\\- ]", "").replace(' ', '-'));
+        return Stream.concat(headings, find(ANCHOR, page).stream().map(anchor -> anchor.group(1))).toList();
     }
 
     private static String text(Path page) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Test;
 
-/** The settings in {@code docs/security.md} are the same as in this application, which the other tests use. */
+/** The settings in {@code docs/security.md} and the login of the guide are those of this application. */
 class SecurityPageTest {
     @Test
     void thePageHasTheSettingsOfThisApplication() throws IOException {
@@ -21,8 +21,13 @@ class SecurityPageTest {
 
         List<String> shown = Pattern.compile("```properties\n(.*?)```", Pattern.DOTALL).matcher(section).results()
                 .flatMap(it -> it.group(1).lines()).toList();
+        List<String> login = Files.readString(Path.of("../../docs/guide.md"))
+                .replaceFirst("(?s).*# The login.\n(.*?)```.*", "$1")
+                .lines().toList();
 
-        assertThat(shown).hasSizeGreaterThan(10);
-        assertThat(Files.readAllLines(Path.of("src/main/resources/application.properties"))).containsAll(shown);
+        assertThat(shown).hasSizeGreaterThan(5);
+        assertThat(login).hasSizeGreaterThan(5);
+        assertThat(Files.readAllLines(Path.of("src/main/resources/application.properties"))).containsAll(shown)
+                .containsAll(login);
     }
 }

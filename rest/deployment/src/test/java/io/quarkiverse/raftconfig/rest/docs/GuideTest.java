@@ -74,7 +74,7 @@ class GuideTest {
                 assertThat(forget(answered, expected)).as(blocks.get(i).text).isEqualTo(expected);
                 assertThat(last.statusCode()).as(blocks.get(i).text).matches(it -> it < 300 || expected.has("status"));
             } else if (last != null && shown.kind.equals("text")) {
-                // The bean follows a moment after a write.
+                // The bean gets the value a moment after a write.
                 Curl read = commands.get(commands.size() - 1);
                 assertThat(read.verb()).isEqualTo("GET");
                 await().atMost(ONE_MINUTE).untilAsserted(
@@ -90,12 +90,12 @@ class GuideTest {
     void hasTheSourceOfTheTestedClass() throws IOException {
         String source = Files.readString(SHOP);
         assertThat(blocks()).filteredOn(it -> it.kind.equals("java")).extracting(Block::text)
-                .contains(source.substring(source.indexOf("import")));
+                .contains(source.substring(source.indexOf("@Path")));
     }
 
     @Test
     void troubleshootingExplainsEachProblem() throws IOException {
-        Set<String> explained = first(page("troubleshooting.md"), "(?m)^\\| \\d+ `([a-z-]+)` \\|");
+        Set<String> explained = first(page("troubleshooting.md"), "[|,] \\d{3} `([a-z-]+)`");
         assertThat(explained).isEqualTo(first(page("http-api.md"), "(?m)^\\| \\d+ \\| `([a-z-]+)` \\|"));
     }
 

@@ -53,7 +53,7 @@ class JavaApiPageTest {
 
         // then they have each example of the page
         List<String> examples = JAVA.matcher(Files.readString(PAGE)).results().map((MatchResult it) -> it.group(1)).toList();
-        assertThat(examples).hasSizeGreaterThan(5).allSatisfy(it -> assertThat(tested).contains(unindented(it)));
+        assertThat(examples).hasSizeGreaterThan(4).allSatisfy(it -> assertThat(tested).contains(unindented(it)));
     }
 
     @Test

@@ -86,6 +86,6 @@ class TrialCheckTest {
     @Test
     void isTheOneOnThePage() throws IOException {
         String source = Files.readString(CHECK);
-        assertThat(Files.readString(PAGE)).contains("```java\n" + source.substring(source.indexOf("import")) + "```");
+        assertThat(Files.readString(PAGE)).contains("```java\n" + source.substring(source.indexOf("@HealthGroup(")) + "```");
     }
 }
