@@ -39,6 +39,27 @@ jobs:
     with:
       version: ${{ github.ref_name }}
 
+  command:
+    needs: publish
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      # No cache: a release must not contain files from other runs.
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: .ci/release "$GITHUB_REF_NAME" target/release -Dgpg.skip
+      - name: Attach the command to the release on GitHub
+        run: gh release upload "$GITHUB_REF_NAME" target/release/cli/*
+        env:
+          GH_TOKEN: ${{ github.token }}
+
   image:
     needs: publish
     runs-on: ubuntu-24.04
