@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
  * The reference of the settings is current, has an anchor for each, and the manual links to these.
@@ -33,6 +34,7 @@ class SettingsPageTest {
     private static final Set<String> AMBIGUOUS = Set.of("application", "enabled", "live", "open");
 
     @Test
+    @DisabledIfSystemProperty(named = "quickly", matches = ".*", disabledReason = "Such a build does not read the Javadoc")
     void theReferenceHasEachSettingWithAnAnchor() throws IOException {
         // when the anchors are added to what the build has generated
         String page = SETTING.matcher(Files.readString(GENERATED))
@@ -41,10 +43,10 @@ class SettingsPageTest {
             Files.writeString(DOCS.resolve(NAME), page);
         }
 
-        // then each setting has its own, and the file has the same content
+        // then the file has the same content, and each setting its own anchor
+        assertThat(DOCS.resolve(NAME)).as("update it with -Draft.settings=write").content().isEqualToNormalizingNewlines(page);
         assertThat(settings().stream().map(SettingsPageTest::anchor)).doesNotHaveDuplicates()
                 .hasSize(page.split("Environment variable: ", -1).length - 1);
-        assertThat(DOCS.resolve(NAME)).as("update it with -Draft.settings=write").content().isEqualToNormalizingNewlines(page);
     }
 
     @Test
@@ -76,7 +78,8 @@ class SettingsPageTest {
     }
 
     private static List<String> settings() throws IOException {
-        return SETTING.matcher(Files.readString(GENERATED)).results().map(it -> it.group(1)).toList();
+        return SETTING.matcher(Files.readString(DOCS.resolve(NAME)).replaceAll("<a name=.*?</a>", "")).results()
+                .map(it -> it.group(1)).toList();
     }
 
     private static List<Path> pagesForUsers() throws IOException {
