@@ -128,6 +128,7 @@ class FlagsIT {
             assertThat(answers("kept")).containsOnly("true");
         } finally {
             shop.start();
+            shop.awaitReady(Cluster.START_TIMEOUT);
         }
 
         awaitAll("kept/state", "READY");

@@ -9,7 +9,9 @@ import java.util.Base64;
 import java.util.BitSet;
 
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.microsoft.playwright.Download;
@@ -21,19 +23,29 @@ import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** Feature flags in the ready-made store. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleFlagsIT {
 
     @RegisterExtension
     static final SharedStore STORE = new SharedStore(1);
 
-    @Test
-    void turnsAFlagToAFifthOfTheUsersAndOff() {
-        // given a running service, and a flag that is not stored yet
-        Replica orders = STORE.follower("orders", "orders-1");
+    private Replica orders;
+
+    @BeforeAll
+    void start() {
+        orders = STORE.follower("orders", "orders-1");
         orders.useApp(Path.of(System.getProperty("console.orders")));
         orders.start();
         orders.awaitReady(Cluster.START_TIMEOUT);
-        Visitor alice = open("orders", "flags.new-checkout");
+        // A first check may take longer than a write waits for it.
+        await().atMost(Cluster.START_TIMEOUT).until(
+                () -> STORE.put("alice", "%orders.flags.first?dryRun=true", "true").path("effect").asText().equals("live"));
+    }
+
+    @Test
+    void turnsAFlagToAFifthOfTheUsersAndOff() {
+        // given a flag that is not stored yet
+        Visitor alice = open("flags.new-checkout");
         alice.sees("a flag: true, false, a percentage");
         alice.sees("not set: the code decides");
 
@@ -45,27 +57,26 @@ class ConsoleFlagsIT {
 
         // then the service has it
         await().atMost(Cluster.START_TIMEOUT)
-                .untilAsserted(() -> Assertions.assertThat(users(orders)).isBetween(19_000, 21_000));
+                .untilAsserted(() -> Assertions.assertThat(users()).isBetween(19_000, 21_000));
         assertThat(alice.button("Save")).isDisabled();
 
         // and the switch turns it off
         switchOf(alice).uncheck();
         alice.button("Save").click();
-        await().atMost(Cluster.START_TIMEOUT).until(() -> users(orders) == 0);
+        await().atMost(Cluster.START_TIMEOUT).until(() -> users() == 0);
         Assertions.assertThat(STORE.values()).containsEntry("%orders.flags.new-checkout", "false");
 
         // and a typo is noticed before it is saved
-        Visitor bob = open("orders", "flags.new-chekout");
+        Visitor bob = open("flags.new-chekout");
         switchOf(bob).check();
         bob.sees("This creates a new flag. Did you mean %orders.flags.new-checkout?");
     }
 
     @Test
     void importsAFileOfFlagdAndChoosesAVariant() {
-        // given an application that does not run
-        STORE.put("alice", "%billing.currency", "EUR");
+        // given
         Visitor alice = STORE.visitor("alice").open("");
-        alice.choose("billing");
+        alice.choose("orders");
         alice.go("Files");
 
         // when
@@ -73,24 +84,25 @@ class ConsoleFlagsIT {
                 {"flags": {"limit": {"description": "Items in a <b>cart</b>", "state": "ENABLED", "defaultVariant": "few",
                   "variants": {"few": 10.0, "many": 9007199254740993}}}}""".getBytes(StandardCharsets.UTF_8)));
         alice.find("button.primary", "Import").click();
+        alice.sees("Saved as revision");
         alice.select("flags.limit");
 
         // then
         assertThat(alice.page().locator(".flag p")).hasText("Items in a <b>cart</b>");
-        alice.find(".flag label", "many").click();
+        alice.find(".flag label", "many 9007199254740993").click();
         alice.pictures("flag-rules");
         alice.button("Save").click();
-        await().atMost(Cluster.START_TIMEOUT)
-                .untilAsserted(() -> Assertions.assertThat(STORE.values().get("%billing.flags.limit"))
-                        .contains("\"defaultVariant\":\"many\"", "{\"few\":10.0,\"many\":9007199254740993}"));
+        alice.sees("Use this value again");
+        Assertions.assertThat(STORE.values().get("%orders.flags.limit")).contains("\"defaultVariant\":\"many\"",
+                "{\"few\":10.0,\"many\":9007199254740993}");
         alice.go("Files");
         Download export = alice.page().waitForDownload(() -> alice.button("Flags for flagd").click());
         Assertions.assertThat(export.path()).content().contains("\"limit\" : {");
     }
 
-    private static Visitor open(String application, String name) {
+    private static Visitor open(String name) {
         Visitor visitor = STORE.visitor("alice").open("");
-        visitor.choose(application);
+        visitor.choose("orders");
         visitor.go("Properties");
         visitor.button("New property").click();
         visitor.page().getByLabel("Name").fill(name);
@@ -103,7 +115,7 @@ class ConsoleFlagsIT {
     }
 
     /** Of 100,000. */
-    private static int users(Replica orders) {
+    private int users() {
         String bits = orders.ask(Cluster.START_TIMEOUT, "GET", "/flags/new-checkout/users", null).body();
         return BitSet.valueOf(Base64.getDecoder().decode(bits)).cardinality();
     }

@@ -50,7 +50,7 @@ export function flagControls({ drafts, properties }, name, edit) {
     const text = draft?.value ?? properties.get(name).value ?? properties.without(name)?.value ?? '';
     const rules = rulesOf(text);
     if (rules) {
-        return rulesView(text, rules, edit);
+        return rulesView(rules, edit);
     }
     const percent = text === '' ? 0 : share(text);
     if (percent === undefined) {
@@ -69,17 +69,13 @@ export function flagControls({ drafts, properties }, name, edit) {
 }
 
 /**
- * @param {string} text
- * @param {Rules} rules of that text
+ * @param {Rules} rules
  * @param {(text: string) => void} edit
  */
-function rulesView(text, rules, edit) {
+function rulesView(rules, edit) {
     const { state, variants, defaultVariant, description, targeting } = rules;
-    // JavaScript would round a large number, or change how it is written.
-    const keepNumber = (/** @type {string} */ key, /** @type {unknown} */ value, /** @type {any} */ context = {}) =>
-        typeof value === 'number' && context.source ? /** @type {any} */ (JSON).rawJSON(context.source) : value;
     const change = (/** @type {Partial<Rules>} */ fields) =>
-        edit(JSON.stringify({ ...JSON.parse(text, keepNumber), ...fields }).replaceAll('${', '\\u0024{'));
+        edit(JSON.stringify({ ...rules, ...fields }).replaceAll('${', '\\u0024{'));
     const toggle = (/** @type {any} */ event) => change({ state: event.target.checked ? 'ENABLED' : 'DISABLED' });
     return html`<div class="flag rules">
         ${typeof description === 'string' ? html`<p>${visible(description)}</p>` : nothing}
@@ -123,9 +119,20 @@ function share(text) {
  */
 function rulesOf(text) {
     try {
-        const flag = JSON.parse(text);
+        const flag = JSON.parse(text, keepNumber);
         return flag?.state && flag.variants && typeof flag.variants === 'object' ? flag : undefined;
     } catch {
         return undefined;
     }
+}
+
+/**
+ * JavaScript would round a large number, or change how it is written.
+ *
+ * @param {string} key
+ * @param {unknown} value
+ * @param {{ source?: string }} [context] missing in older browsers
+ */
+function keepNumber(key, value, context) {
+    return typeof value === 'number' && context?.source ? /** @type {any} */ (JSON).rawJSON(context.source) : value;
 }
