@@ -809,7 +809,6 @@
             </properties>
         </profile>
         <profile>
-            <!-- Sources, Javadoc, SBOMs and signatures, for .ci/release. -->
             <!-- Quarkiverse deploys with -DperformRelease, and signs the files afterwards. -->
             <id>quarkiverse</id>
             <activation>
@@ -822,6 +821,7 @@
             </properties>
         </profile>
         <profile>
+            <!-- Sources, Javadoc, SBOMs and signatures, for .ci/release. -->
             <!-- With -DperformRelease, Maven adds executions for sources and Javadoc. These have the same ids, so each runs once. -->
             <id>release</id>
             <activation>

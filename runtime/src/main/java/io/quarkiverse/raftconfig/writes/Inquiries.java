@@ -15,9 +15,12 @@ import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.Passwords;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
@@ -101,11 +104,18 @@ final class Inquiries {
                 && !write.is(Write.Option.SECRET);
     }
 
+    /** A shared name may be the secret of an application without flags. */
+    private static boolean isOwnAndNoFlag(String name, String value) {
+        String profile = Flags.isName(name) ? Name.of(name).profile() : null;
+        return profile != null && PropertyName.canNameApplication(profile) && !value.isEmpty() && !Flags.isValue(value)
+                && !EncryptedValue.isEncrypted(value);
+    }
+
     private static List<Change> sent(List<Change> changes, Set<String> hidden, Predicate<String> isSecret) {
         return changes.stream().map(it -> {
             String value = it.value();
             if (value != null && hidden.contains(it.name())) {
-                value = SecretWrites.PLACEHOLDER;
+                value = isOwnAndNoFlag(it.name(), value) ? Inquiry.NO_FLAG : SecretWrites.PLACEHOLDER;
             } else if (value != null && isSecret.test(it.name())) {
                 value = Passwords.replaced(value);
             }

@@ -91,7 +91,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
         List<Change> flags = write.changes().filter(it -> Flags.isName(it.name())).toList();
         if (!flags.isEmpty()) {
             Set<String> removed = flags.stream().filter(it -> it.value() == null).map(Change::name).collect(Collectors.toSet());
-            FlagChecks checks = new FlagChecks(values, basis.visible().table(), removed::contains);
+            FlagChecks checks = new FlagChecks(this, basis.visible().table(), removed::contains);
             List<Violation> violations = new ArrayList<>();
             flags.forEach(it -> addIfAny(violations, it.name(), checks.problem(it)));
             Rejections.refuse(violations.subList(0, Math.min(violations.size(), IMPORT_VIOLATIONS_MAX)));

@@ -19,8 +19,8 @@ record DeadConditions(JsonObject evaluators, boolean readsContext) {
     private static final String TIMESTAMP = "$flagd.timestamp";
     private static final String FLAG_KEY = "$flagd.flagKey";
     private static final Set<String> ARITHMETIC = Set.of("+", "-", "/", "%", "min", "max");
-    /** As seconds, this is after the year 5000. */
-    private static final double MILLIS_MIN = 1e11;
+    /** As milliseconds this is the year 2001, and as seconds 33658. */
+    private static final double MILLIS_MIN = 1e12;
 
     private enum Type {
         TEXT("text"),
@@ -57,7 +57,12 @@ record DeadConditions(JsonObject evaluators, boolean readsContext) {
             case "starts_with", "ends_with" -> arguments.stream().anyMatch(this::isNoText) ? "it needs two texts" : null;
             default -> null;
         };
-        return problem == null ? null : "can never match: " + problem;
+        if (problem == null) {
+            return null;
+        }
+        return (operator.startsWith("!") ? "always matches: "
+                : operator.equals("in") && second.isJsonArray() ? "has an element that can never match: " : "can never match: ")
+                + problem;
     }
 
     private @Nullable String ofVariable(@Nullable Object path) {

@@ -77,7 +77,8 @@ public final class FlagConverter implements Converter<Flag> {
         boolean enabled = Objects.equals(state, "ENABLED");
         require(enabled || Objects.equals(state, "DISABLED"), "state must be ENABLED or DISABLED");
         Map<String, Object> variants = variants(object(json, "variants"));
-        Object defaultVariant = Json.plain(json.get("defaultVariant"));
+        Object written = Json.plain(json.get("defaultVariant"));
+        Object defaultVariant = Objects.equals(written, "") && !variants.containsKey("") ? null : written;
         require(defaultVariant == null || variants.containsKey(defaultVariant), "defaultVariant is not one of the variants");
         JsonObject rule = object(json, "targeting");
         return new Flag(enabled, variants, (String) defaultVariant,

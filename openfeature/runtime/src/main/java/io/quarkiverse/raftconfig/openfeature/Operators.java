@@ -4,7 +4,9 @@ import static java.util.Map.entry;
 import static java.util.stream.Collectors.toList;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -15,12 +17,16 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import dev.openfeature.sdk.exceptions.GeneralError;
+
 /**
  * The operators of JsonLogic, with the answers of json-logic-js. {@code log} is left out: it would print attributes of users.
  */
 final class Operators {
 
     private static final int ANY = Integer.MAX_VALUE;
+    /** A {@code reduce} can double its value in each step. */
+    private static final int ACCUMULATOR_SIZE_MAX = 100_000;
 
     static final Map<String, Operator> ALL = Map.ofEntries(
             entry("var", new Operator(0, 2, call -> Variables.read(call.data, call.value(0), call.value(1)))),
@@ -188,8 +194,22 @@ final class Operators {
             step.put("current", element);
             step.put("accumulator", accumulator);
             accumulator = call.forElement(step);
+            if (sizeLeft(accumulator, ACCUMULATOR_SIZE_MAX, Json.DEPTH_MAX) < 0) {
+                // The client returns the default value of the caller.
+                throw new GeneralError("a reduce in the rule has built a value that is too large");
+            }
         }
         return accumulator;
+    }
+
+    /** Subtracts the characters and elements of {@code value} from {@code size}. Negative if it is larger, or too deep. */
+    private static int sizeLeft(@Nullable Object value, int size, int depth) {
+        Collection<?> parts = value instanceof Map<?, ?> map ? map.values() : value instanceof List<?> list ? list : List.of();
+        int left = depth < 0 ? -1 : size - 1 - (value instanceof String text ? text.length() : 0);
+        for (Iterator<?> next = parts.iterator(); left >= 0 && next.hasNext();) {
+            left = sizeLeft(next.next(), left, depth - 1);
+        }
+        return left;
     }
 
     /** False for an empty list. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.ErrorCode;
@@ -159,6 +160,15 @@ class EvaluationTest {
             "0,5% | 0.5%", ".5% | 0.5%", "100.00 % | true" })
     void aValueCanBeTypedInSeveralWays(String typed, String usual) {
         assertThat(usersWith(typed)).isEqualTo(usersWith(usual));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "{\"cat\":[%1$s,%1$s]}", "{\"merge\":[%1$s,%1$s]}", "[%1$s,%1$s]", "[%s]", "{\"var\":\"\"}" })
+    void aValueThatKeepsGrowingFailsTheEvaluation(String step) {
+        write(withRule("{\"if\":[{\"reduce\":[[0" + ",0".repeat(60) + "]," + step.formatted("{\"var\":\"accumulator\"}")
+                + ",\"a\"]},\"on\"]}"));
+
+        assertThat(client.getBooleanDetails("flag", false).getErrorCode()).isEqualTo(ErrorCode.GENERAL);
     }
 
     @Test

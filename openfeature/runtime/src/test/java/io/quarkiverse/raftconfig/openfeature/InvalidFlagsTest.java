@@ -79,7 +79,7 @@ class InvalidFlagsTest {
             {"or":[{"$ref":"a"},{"$ref":"a"}]},"$evaluators":{"a":false} | targeting.or[1].$ref is not one of
             {"if":[{"==":[1,2],"==":[1,1]},"on"]} | duplicate key
             {"if":[true,["on"]]} | targeting.if[1] is not one of
-            {"if":[{"in":[{"var":"targetingKey"},[101,102]]},"on"]} | targeting.if[0].in can never match: it compares text with a number
+            {"if":[{"in":[{"var":"targetingKey"},[101,102]]},"on"]} | targeting.if[0].in has an element that can never match: it compares text with a number
             {"if":[{"in":[{"var":["targetingKey"]},{"$ref":"a"}]},"on"]},"$evaluators":{"a":["x",1]} | put the keys in quotes
             {"if":[{"===":[7,{"cat":{"var":"id"}}]},"on"]} | it compares a number with text
             {"if":[{">":[{"var":"$flagd.timestamp"},"2026-01-01"]},"on"]} | is the number of seconds since 1970

@@ -17,29 +17,41 @@ public final class Flags {
     public static final int EVERYBODY = 10_000;
 
     /** A larger write gets no suggestions for its flags, because each one is compared with all names. */
-    public static final int SUGGESTED_CHANGES_MAX = 100;
+    public static final int SUGGESTED_CHANGES_MAX = 20;
 
     private static final List<String> ON = List.of("true", "on", "yes");
     private static final List<String> OFF = List.of("false", "off", "no");
     private static final Pattern PERCENTAGE = Pattern.compile("(-?(?:\\d{1,9}(?:[.,]\\d{1,9})?|[.,]\\d{1,9}))\\h*%");
+    private static final Pattern VARIANTS_WITHOUT_TEXT = Pattern
+            .compile("\"variants\"\\s*:\\s*\\{(?:\\s*\"[^\"\\\\]*+\"\\s*:\\s*(?:true|false|[-+.\\deE]++)\\s*,?)++}");
 
     private Flags() {
     }
 
     /** Whether {@code name} is below the prefix, with any profile. */
     public static boolean isName(String name) {
-        return name.startsWith(PREFIX) || (name.startsWith("%") && Name.of(name).withoutProfile().startsWith(PREFIX));
+        return name.startsWith(PREFIX, profileOf(name).length());
+    }
+
+    /** {@code %orders.}, or empty. It is faster than {@link Name}, and is called for all stored names. */
+    public static String profileOf(String name) {
+        return name.startsWith("%") ? name.substring(0, name.indexOf('.') + 1) : "";
     }
 
     /** Without quotes, because YAML turns the key {@code a.b} into {@code flags."a.b"}. */
     public static String keyOf(String name) {
-        return Name.of(name).withoutProfile().substring(PREFIX.length()).replace("\"", "");
+        return name.substring(profileOf(name).length() + PREFIX.length()).replace("\"", "");
     }
 
     /** Whether {@code value} is a switch, a valid percentage, or looks like a flag of flagd. */
     public static boolean isValue(String value) {
         return isOn(value) != null || share(value) != null
                 || (value.strip().startsWith("{") && value.contains("\"state\"") && value.contains("\"variants\""));
+    }
+
+    /** Whether {@code value} is a flag whose variants are booleans or numbers. Other variants may be credentials. */
+    public static boolean isValueWithoutText(String value) {
+        return isValue(value) && (!value.contains("{") || VARIANTS_WITHOUT_TEXT.matcher(value).find());
     }
 
     /** Null if {@code value} is not a switch. */
@@ -71,8 +83,6 @@ public final class Flags {
         List<String> flags = names.filter(Flags::isName).toList();
         List<String> keys = flags.stream().map(Flags::keyOf).toList();
         String nearest = keys.contains(key) ? null : Typos.nearest(key, keys.stream(), it -> true);
-        return nearest == null ? null
-                : name.substring(0, name.length() - Name.of(name).withoutProfile().length())
-                        + Name.of(flags.get(keys.indexOf(nearest))).withoutProfile();
+        return nearest == null ? null : profileOf(name) + Name.of(flags.get(keys.indexOf(nearest))).withoutProfile();
     }
 }

@@ -323,14 +323,15 @@ public final class NameRules {
     }
 
     /**
-     * Whether this is a feature flag, which words such as "password" in its name don't make secret. A list of the operator
+     * Whether this is a flag of booleans or numbers, which words such as "password" in its name don't make secret. A list of
+     * the operator
      * does.
      *
      * @param value null or empty for none
      */
     public boolean isReadableFlag(String name, @Nullable String value) {
         return secretNames == SECRET && Flags.isName(name) && !declared.secret().test(name)
-                && (value == null || value.isEmpty() || Flags.isValue(value));
+                && (value == null || value.isEmpty() || Flags.isValueWithoutText(value));
     }
 
     /** Only in a setting that needs opening. Other names stay readable, as in earlier versions. */

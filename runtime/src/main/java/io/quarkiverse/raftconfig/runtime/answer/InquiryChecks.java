@@ -78,6 +78,7 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
     boolean isOfPlaceholder(Violation problem) {
         return Stream.concat(inquiry.changes().stream(), inquiry.otherwise().stream())
                 .filter(it -> it.value() != null && isActive(it.name()) && inquiry.secrets().contains(it.name()))
+                .filter(it -> !(Inquiry.NO_FLAG.equals(it.value()) && usages.schema().isFlag(it.name())))
                 .map(Change::name)
                 .anyMatch(name -> name.equals(problem.name()) || Name.of(name).withoutProfile().equals(problem.name()));
     }

@@ -91,12 +91,13 @@ class FlagsIT {
         assertThat(reply.status()).as(reply.body()).isEqualTo(422);
         assertThat(reply.body()).contains("targeting.if[1] is not one of the variants");
         assertThat(put("open-api-token", "120%").status()).isEqualTo(422);
+        assertThat(put("token-refresh", "flase").status()).as("though the shop takes it for a secret").isEqualTo(422);
     }
 
     @Test
     void aWrongFlagThatIsStoredAnywayFailsAlone() {
         // when the shop takes two flags for secrets, so that the followers can't check them
-        write("new-api-token", "120%");
+        assertThat(shop.put("flags.new-api-token", "120%").status()).isEqualTo(201);
         write("password-reset", "true");
 
         // then only the wrong ones fail, and the shop still hides the values
@@ -104,7 +105,8 @@ class FlagsIT {
         awaitAll("new-api-token", "PARSE_ERROR");
         awaitAll("broken", "PARSE_ERROR");
         assertThat(orders.get(0).log()).content().containsOnlyOnce("RAFTCFG05375: flags.new-api-token").doesNotContain("120%");
-        assertThat(shop.get(property("new-api-token")).body()).contains("new-api-token").doesNotContain("120%");
+        assertThat(shop.get("/raft-config/v1/properties/flags.new-api-token").body()).contains("new-api-token")
+                .doesNotContain("120%");
     }
 
     @Test

@@ -243,7 +243,7 @@ class FlagsOfMemberTest {
                 .post(API + "import?await=applied").then().statusCode(200);
 
         assertThat(isOn("shop.checkout")).isTrue();
-        assertThat(put("flags.shop.checkout", "false").asString()).contains("is the same flag as the stored");
+        assertThat(put("flags.shop.checkout", "false").asString()).contains("is the same flag as");
     }
 
     @Test

@@ -71,6 +71,38 @@ class FlagsOfStoreTest {
     }
 
     @Test
+    void anOwnValueForASharedFlagMustBeAFlag() {
+        put("flags.checkout", "20%");
+
+        assertThat(put("%orders.flags.checkout", "flase").asString()).contains("flags.checkout holds a flag");
+    }
+
+    @Test
+    void oneWriteCannotStoreAFlagUnderTwoNames() {
+        assertThat(send("mode=merge", "text/plain", "flags.a.b=true\nflags.\"a.b\"=false").asString())
+                .contains("is the same flag as");
+    }
+
+    @Test
+    void aFlagWithTextsIsSecretByItsName() {
+        String file = "flags: {api-secret: {state: ENABLED, variants: {live: hidden}}}";
+        send("format=flagd", YAML, file).then().statusCode(200);
+        put("flags.token-limit", "{ \"state\": \"ENABLED\", \"variants\": { \"few\": 1.5e1, \"many\": 4711 } }");
+
+        assertThat(RestAssured.get(API + "properties").asString()).contains("4711").doesNotContain("hidden");
+        send("format=flagd", YAML, file).then().statusCode(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "api-token", "greeting" })
+    void aFileOfFlagdOverwritesNoOtherValue(String key) {
+        put("flags." + key, "hello");
+
+        assertThat(send("format=flagd", YAML, FILE.replace("cart.size", key)).asString())
+                .contains("has a value that is not a flag");
+    }
+
+    @Test
     void aNewFlagWithAWrongRuleIsRejected() {
         assertThat(put("%orders.flags.a", withEvaluator("{\"hidden\":1}")).asString()).contains("has an unknown operator");
     }

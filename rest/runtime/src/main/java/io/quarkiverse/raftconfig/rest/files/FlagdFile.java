@@ -73,9 +73,11 @@ public final class FlagdFile {
      * @param stored the export of the store
      */
     public FileValues values(FlagdFile stored, long bytesMax) {
-        if (!root.path("flags").isContainerNode() || !root.propertyStream().allMatch(it -> FIELDS.contains(it.getKey()))) {
+        if (!root.path("flags").isContainerNode()
+                || !root.propertyStream().allMatch(it -> FIELDS.contains(it.getKey()) || it.getKey().startsWith("x-"))) {
             throw Problem.invalid("body",
-                    "is not a file of flagd. It must have flags, and can have " + EVALUATORS + " and " + METADATA);
+                    "is not a file of flagd. It must have flags, and can have " + EVALUATORS + ", " + METADATA
+                            + " and keys that begin with x-");
         }
         FileValues values = new FileValues(bytesMax);
         flags().properties().forEach(entry -> {

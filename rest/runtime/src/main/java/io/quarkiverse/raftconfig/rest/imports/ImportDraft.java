@@ -57,10 +57,12 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         boolean overwrites = !options.keepsDrift() && options.guards().source() == null;
         List<Drift> kept = new ArrayList<>();
         Function<Change, @Nullable String> untried = untried(file, state, validator);
-        FlagChecks flags = new FlagChecks(validator.values(), table,
-                name -> options.replaces() && !file.values().containsKey(name));
+        FlagChecks flags = new FlagChecks(validator, table,
+                name -> options.replaces() && options.covers(name) && !file.values().containsKey(name));
         Function<Change, @Nullable String> obstacle = it -> {
-            String ofFlag = flags.problem(it);
+            boolean replacesOther = options.isOfFlags() && !flags.holdsFlag(it.name())
+                    && table.get(it.name()).filter(stored -> !stored.value().isEmpty()).isPresent();
+            String ofFlag = replacesOther ? "has a value that is not a flag. Remove it first" : flags.problem(it);
             return ofFlag != null ? ofFlag : rejected.getOrDefault(it.name(), untried.apply(it));
         };
         FileChanges possible = FileChanges.of(file, table, validator, obstacle, differences -> {

@@ -84,9 +84,9 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
         return Name.isBelow(prefix, name);
     }
 
-    /** Whether a replace removes {@code stored} if the file lacks it. A file of flagd can't have other values than flags. */
+    /** Whether {@code stored} may be removed if the file lacks it. A file of flagd has no lists, and no values but flags. */
     boolean mayRemove(Property stored) {
-        return !isOfFlags || Flags.isValue(stored.value());
+        return !isOfFlags || (replaces && Flags.isValue(stored.value()));
     }
 
     /** Whether {@code name} is left as it is, whatever the file has. */

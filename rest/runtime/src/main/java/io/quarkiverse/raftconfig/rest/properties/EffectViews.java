@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -154,9 +153,9 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build,
         }
 
         private @Nullable String similarStoredFlag(String name) {
-            String profile = Name.of(name).profile();
+            String profile = Flags.profileOf(name);
             return Flags.nearest(name, after().names().filter(it -> Flags.isName(it) && !it.equals(name))
-                    .filter(it -> Name.of(it).profile() == null || Objects.equals(Name.of(it).profile(), profile)));
+                    .filter(it -> it.startsWith(Flags.PREFIX) || it.startsWith(profile + Flags.PREFIX)));
         }
 
         /** What the application on this node would get for {@code property} after the write. */

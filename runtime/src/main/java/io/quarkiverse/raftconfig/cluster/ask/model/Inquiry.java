@@ -28,6 +28,10 @@ import io.quarkiverse.raftconfig.raft.Bytes;
  */
 public record Inquiry(Topic topic, long revision, List<Change> changes, List<Change> otherwise, SortedSet<String> secrets,
         boolean isTemporary, long proposal) {
+
+    /** Stands for an own secret below {@code flags.} that is not a flag. An application that evaluates flags rejects it. */
+    public static final String NO_FLAG = "no flag";
+
     /** Each topic after {@link #USAGE} includes the one before it. */
     public enum Topic {
         /** What does the application declare? */
