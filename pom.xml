@@ -35,6 +35,7 @@
         <module>deployment</module>
         <module>rest/runtime</module>
         <module>rest/deployment</module>
+        <module>cli</module>
         <module>store</module>
         <module>openfeature/runtime</module>
         <module>openfeature/deployment</module>
@@ -92,6 +93,8 @@
         <site-plugin.version>3.21.0</site-plugin.version>
         <enforcer-plugin.version>3.6.1</enforcer-plugin.version>
         <dependency-plugin.version>3.8.1</dependency-plugin.version>
+        <shade-plugin.version>3.6.2</shade-plugin.version>
+        <exec-plugin.version>3.6.2</exec-plugin.version>
         <toolchains-plugin.version>3.2.0</toolchains-plugin.version>
         <source-plugin.version>3.3.1</source-plugin.version>
         <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
@@ -269,6 +272,17 @@
         <resources>
             <resource>
                 <directory>src/main/resources</directory>
+                <excludes>
+                    <exclude>META-INF/quarkus-extension.yaml</exclude>
+                </excludes>
+            </resource>
+            <resource>
+                <!-- It has the version of the plugin for the Quarkus CLI. -->
+                <directory>src/main/resources</directory>
+                <filtering>true</filtering>
+                <includes>
+                    <include>META-INF/quarkus-extension.yaml</include>
+                </includes>
             </resource>
             <resource>
                 <directory>${maven.multiModuleProjectDirectory}</directory>

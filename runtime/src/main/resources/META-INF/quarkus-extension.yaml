@@ -17,3 +17,5 @@ metadata:
   config:
     - "quarkus.raft-config."
   unlisted: true
+  cli-plugins:
+    - "raft-config: ${project.groupId}:quarkus-raft-config-cli:${project.version}"

@@ -42,6 +42,15 @@ class ExtensionMetadataTest {
     }
 
     @Test
+    void theCoreNamesItsPluginForTheQuarkusCli() throws IOException {
+        JsonNode core = metadata(ConfigStore.class);
+        String version = core.path("artifact").asText().replaceFirst(".*:", "");
+
+        assertThat(core.path("metadata").path("cli-plugins").path(0).asText())
+                .isEqualTo("raft-config: io.quarkiverse.raftconfig:quarkus-raft-config-cli:" + version);
+    }
+
+    @Test
     void namesTheDeploymentArtifact() throws IOException {
         Properties properties = new Properties();
         try (InputStream in = resource(ApiResource.class, "META-INF/quarkus-extension.properties")) {

@@ -1,0 +1,54 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.Map;
+import java.util.Stack;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.terminal.Terminal;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** The options of a write of new values, which applications can try first. */
+final class ChangeOptions {
+    private static final String USUAL_TRIAL = "20s";
+
+    @Mixin
+    WriteOptions write = new WriteOptions();
+
+    @Mixin
+    AuthorOptions author = new AuthorOptions();
+
+    @Mixin
+    JudgeOptions judges = new JudgeOptions();
+
+    @Option(names = "--trial", arity = "0..1", fallbackValue = USUAL_TRIAL, preprocessor = OptionalDuration.class, paramLabel = "DURATION", description = "Try the change on one instance, then on all, before it is written. Default: 20s. Ctrl+C takes it back. With none and --comment, an administrator skips a required trial.")
+    @Nullable
+    String trial;
+
+    @Option(names = "--unknown", paramLabel = "accept", description = "Store a name that the application does not know yet.")
+    @Nullable
+    String unknown;
+
+    /** A dry run has no trial. */
+    Request addTo(Request request, boolean asDryRun, Terminal terminal) {
+        author.addTo(write.addTo(request, asDryRun)).with("unknown", unknown)
+                .with("trial", asDryRun && !"none".equals(trial) ? null : trial);
+        return asDryRun ? request : judges.addTo(request, terminal);
+    }
+
+    /** Keeps {@code --trial} from taking the name of a property or a file for its duration. */
+    static final class OptionalDuration implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(Stack<String> arguments, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+            if (!"=".equals(info.get("separator")) && !arguments.isEmpty() && !arguments.peek().matches("\\d+[a-z]*|none")) {
+                arguments.push(USUAL_TRIAL);
+            }
+            return false;
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.report.WriteReport;
+
+/**
+ * A write of many properties, which the user sees first. It is made only if the store is still at the revision of its preview.
+ * Otherwise it is previewed again, and the user is asked again if it would now do something else.
+ *
+ * @param prefix of the properties that the caller may read; null for all
+ * @param request makes the write or, for true, its dry run
+ * @param completion adds to a response what only the caller knows
+ */
+record ConfirmedWrite(Session session, Store store, @Nullable String prefix, Function<Boolean, Request> request,
+        UnaryOperator<Json> completion) {
+
+    /**
+     * Shows the response, and returns it.
+     *
+     * @param isConfirmed whether to write without a question
+     */
+    Json run(boolean isDryRun, boolean isConfirmed) {
+        Json response = isDryRun ? preview() : write(isConfirmed);
+        session.showWrite(response);
+        return response;
+    }
+
+    /** Whether the response to a dry run has nothing to write. */
+    static boolean isEmpty(Json preview) {
+        return Stream.of("changes", "plans", "confirmed").allMatch(it -> preview.list(it).isEmpty());
+    }
+
+    private Json preview() {
+        return completion.apply(store.send(request.apply(true).header("If-Match", "*")).json());
+    }
+
+    private Json write(boolean isConfirmed) {
+        String confirmed = "";
+        long deadline = store.deadline();
+        while (true) {
+            String revision = store.send(session.request("GET", "properties").with("prefix", prefix).with("limit", 1)).json()
+                    .text("revision");
+            if (!isConfirmed) {
+                Json preview = preview();
+                if (isEmpty(preview)) {
+                    return preview.with("dryRun", null).with("revision", Long.valueOf(revision));
+                } else if (!actions(preview).equals(confirmed)) {
+                    session.confirm(WriteReport.of(preview), "Make these changes in " + store.name() + "?");
+                    confirmed = actions(preview);
+                    deadline = store.deadline();
+                }
+            }
+            try {
+                return completion.apply(store.send(request.apply(false).ifMatch(revision)).json());
+            } catch (Failure failure) {
+                if (!failure.is("revision-mismatch") || System.nanoTime() - deadline > 0) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /** What the user agrees to. Unlike the report, it has whole values. */
+    private static String actions(Json preview) {
+        return List
+                .of(preview.list("changes").stream().map(it -> List.of(it.at("name"), it.at("old"), it.at("value"))).toList(),
+                        preview.list("plans"), preview.list("drift"), preview.list("cancelled"))
+                .toString();
+    }
+}

@@ -1,0 +1,50 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.ExitCode;
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.report.ChangeLines;
+import io.quarkiverse.raftconfig.cli.report.Values;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(description = "Compare two stores.", footer = "%n+ is only in FROM, - is only in TO, and ~ shows the value of TO before that of FROM.%nSecrets are compared by name. Temporary values are ignored.")
+final class DiffCommand implements Callable<Integer> {
+    @Parameters(index = "0", paramLabel = "FROM", description = "A store, such as staging.")
+    String from = "";
+
+    @Parameters(index = "1", paramLabel = "TO", description = "Another store, such as production.")
+    String to = "";
+
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only names that begin with this.")
+    @Nullable
+    String prefix;
+
+    @Option(names = "--exit-code", description = "Exit with 6 if the stores differ.")
+    boolean reportsDifferences;
+
+    private final Session session;
+
+    DiffCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() {
+        Store source = session.store(from);
+        Store target = session.store(to);
+        List<Json> changes = Export.of(session, source, prefix).differencesFrom(Export.of(session, target, prefix));
+        String summary = "From " + source.name() + " to " + target.name() + ": " + Values.count(changes.size(), "difference")
+                + ".";
+        session.show(Json.EMPTY.with("from", source.name()).with("to", target.name()).with("changes", changes),
+                () -> Stream.concat(Stream.of(summary), changes.stream().map(ChangeLines::of)).toList());
+        return (reportsDifferences && !changes.isEmpty() ? ExitCode.DIFFERENT : ExitCode.DONE).number();
+    }
+}

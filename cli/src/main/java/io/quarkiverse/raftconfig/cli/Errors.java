@@ -1,0 +1,72 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.quarkiverse.raftconfig.cli.client.ExitCode;
+import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.report.ProblemReport;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Turns everything that can go wrong in a run into a message and an exit code. */
+record Errors(Session session) implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
+    private static final char REPLACEMENT = 0xFFFD;
+
+    @Override
+    public int execute(ParseResult parsed) {
+        // Java has replaced the bytes that it can't decode, and the store would get a damaged value.
+        if (parsed.originalArgs().stream().anyMatch(it -> it.indexOf(REPLACEMENT) >= 0)) {
+            return report(Failure.usage("An argument has characters that the locale lacks. Set LC_ALL=C.UTF-8."));
+        }
+        return new CommandLine.RunLast().execute(parsed);
+    }
+
+    @Override
+    public int handleParseException(ParameterException error, String[] arguments) {
+        List<String> lines = new ArrayList<>();
+        if (error instanceof UnmatchedArgumentException unmatched) {
+            lines.add(withoutValues(unmatched));
+            unmatched.getSuggestions().stream().limit(1).forEach(it -> lines.add("Did you mean " + it + "?"));
+        } else {
+            lines.add(error.getMessage() + ".");
+        }
+        lines.add("See " + error.getCommandLine().getCommandSpec().qualifiedName() + " --help.");
+        session.terminal().note(lines);
+        return ExitCode.USAGE.number();
+    }
+
+    /** Picocli would repeat the arguments, and one of them may be a secret. */
+    private static String withoutValues(UnmatchedArgumentException error) {
+        String first = error.getUnmatched().isEmpty() ? "" : error.getUnmatched().get(0).replaceFirst("(?s)=.*", "");
+        if (first.startsWith("-")) {
+            return "Unknown option" + (first.matches("--[a-z-]+") ? " " + first : "")
+                    + ". Put -- before a value that begins with a hyphen.";
+        }
+        return error.getCommandLine().getSubcommands().isEmpty() ? "Too many arguments. Put a value with spaces in quotes."
+                : "Unknown command.";
+    }
+
+    @Override
+    public int handleExecutionException(Exception error, CommandLine line, ParseResult parsed) {
+        if (error instanceof Failure failure) {
+            return report(failure);
+        }
+        error.printStackTrace(session.terminal().err());
+        return ExitCode.BUG.number();
+    }
+
+    private int report(Failure failure) {
+        session.terminal().note(failure.lines());
+        if (!failure.problem().isMissing()) {
+            session.terminal().note(ProblemReport.of(failure.problem()));
+            session.show(failure.problem(), List::of);
+        }
+        return failure.exitCode().number();
+    }
+}

@@ -1,0 +1,69 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.Response;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(description = "Write properties to a file, without the values of secrets.")
+final class ExportCommand implements Runnable {
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The file to create or replace. Default: standard output.")
+    @Nullable
+    Path file;
+
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only names that begin with this.")
+    @Nullable
+    String prefix;
+
+    @Option(names = "--format", paramLabel = "FORMAT", description = "properties, yaml, json or flagd. Default: the extension of the file, or properties.")
+    @Nullable
+    String format;
+
+    @Mixin
+    ReadOptions read = new ReadOptions();
+
+    private final Session session;
+
+    ExportCommand(Session session) {
+        this.session = session;
+    }
+
+    /** By the extension of the file. */
+    static String mediaType(Path file) {
+        String name = file.toString().toLowerCase(Locale.ROOT);
+        if (name.endsWith(".yaml") || name.endsWith(".yml")) {
+            return "application/yaml";
+        }
+        return name.endsWith(".json") ? "application/json" : "text/plain";
+    }
+
+    @Override
+    public void run() {
+        String type = file != null ? mediaType(file) : session.printsJson ? "application/json" : "text/plain";
+        Response export = session.store().send(read.addTo(session.request("GET", "export")).with("prefix", prefix)
+                .with("format", format).header("Accept", type + ", */*;q=0.5"));
+        if (file == null) {
+            session.terminal().printDocument(new String(export.body(), StandardCharsets.UTF_8));
+            if (session.terminal().isClosed()) {
+                throw Failure.usage("The export is incomplete, because standard output is closed or its disk is full.");
+            }
+            return;
+        }
+        try {
+            Files.write(file, export.body());
+        } catch (IOException e) {
+            throw Failure.ofFile("write", file, e);
+        }
+        session.showSaved(export, file);
+    }
+}

@@ -1,0 +1,23 @@
+package io.quarkiverse.raftconfig.cli;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.TrialProgress;
+import io.quarkiverse.raftconfig.cli.terminal.Terminal;
+import picocli.CommandLine.Option;
+
+/** The options that say which applications judge a trial. */
+final class JudgeOptions {
+    @Option(names = "--unjudged", paramLabel = "accept", description = "Pass a trial although no request has used the values.")
+    @Nullable
+    String unjudged;
+
+    @Option(names = "--leave-out", paramLabel = "APPS", description = "Applications that don't take part in a trial. For administrators.")
+    @Nullable
+    String leaveOut;
+
+    Request addTo(Request request, Terminal terminal) {
+        return request.with("unjudged", unjudged).with("leaveOut", leaveOut).onEvent(new TrialProgress(terminal));
+    }
+}

@@ -1,0 +1,79 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+import io.quarkiverse.raftconfig.cli.client.ExitCode;
+import io.quarkiverse.raftconfig.cli.terminal.SystemKeyboard;
+import io.quarkiverse.raftconfig.cli.terminal.Terminal;
+import picocli.CommandLine;
+
+/** Parses the arguments, and runs the command that they name. */
+public final class Main {
+    private Main() {
+    }
+
+    public static void main(String[] arguments) {
+        // Picocli would load these classes for converters that no option needs.
+        System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
+        System.exit(run(new Terminal(System.in, writer(FileDescriptor.out), writer(FileDescriptor.err), new SystemKeyboard()),
+                System.getenv(), arguments));
+    }
+
+    /** Unlike {@code System.out}, it writes UTF-8 in every locale, and reports errors. */
+    private static PrintWriter writer(FileDescriptor stream) {
+        return new PrintWriter(new FileOutputStream(stream), true, StandardCharsets.UTF_8);
+    }
+
+    /** Returns the exit code. */
+    static int run(Terminal terminal, Map<String, String> environment, String... arguments) {
+        Session session = new Session(terminal, environment);
+        Map<String, Function<Session, Object>> commands = commands();
+        if (arguments.length > 0 && commands.containsKey(arguments[0]) && !arguments[0].equals("completion")) {
+            // Reading the annotations of all commands would take most of the time of a run.
+            commands.keySet().retainAll(List.of(arguments[0]));
+        }
+        CommandLine line = new CommandLine(session);
+        commands.forEach((name, command) -> line.addSubcommand(name, command.apply(session)));
+        Map<String, String> exitCodes = new LinkedHashMap<>();
+        for (ExitCode code : ExitCode.values()) {
+            exitCodes.put(String.valueOf(code.number()), code.meaning());
+        }
+        line.getCommandSpec().usageMessage().exitCodeListHeading("%nExit codes:%n").exitCodeList(exitCodes);
+        Errors errors = new Errors(session);
+        // A value may begin with @, so that is not the name of a file with arguments.
+        return line.setExpandAtFiles(false).setOut(terminal.out()).setErr(terminal.err()).setUsageHelpWidth(100)
+                .setExecutionStrategy(errors).setParameterExceptionHandler(errors).setExecutionExceptionHandler(errors)
+                .execute(arguments);
+    }
+
+    private static Map<String, Function<Session, Object>> commands() {
+        Map<String, Function<Session, Object>> commands = new LinkedHashMap<>();
+        commands.put("get", GetCommand::new);
+        commands.put("set", SetCommand::new);
+        commands.put("unset", UnsetCommand::new);
+        commands.put("list", ListCommand::new);
+        commands.put("history", HistoryCommand::new);
+        commands.put("rollback", RollbackCommand::new);
+        commands.put("watch", WatchCommand::new);
+        commands.put("apply", ApplyCommand::new);
+        commands.put("export", ExportCommand::new);
+        commands.put("diff", DiffCommand::new);
+        commands.put("promote", PromoteCommand::new);
+        commands.put("proposals", ProposalsCommand::new);
+        commands.put("approve", ApproveCommand::new);
+        commands.put("reject", RejectCommand::new);
+        commands.put("token", TokenCommand::new);
+        commands.put("status", StatusCommand::new);
+        commands.put("backup", BackupCommand::new);
+        commands.put("restore", RestoreCommand::new);
+        commands.put("completion", session -> new CompletionCommand());
+        return commands;
+    }
+}

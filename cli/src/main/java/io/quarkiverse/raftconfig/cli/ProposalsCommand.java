@@ -1,0 +1,32 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.report.ProposalReport;
+import io.quarkiverse.raftconfig.cli.report.Values;
+import picocli.CommandLine.Command;
+
+@Command(description = "List the changes that wait for approval.")
+final class ProposalsCommand implements Runnable {
+    private final Session session;
+
+    ProposalsCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public void run() {
+        Json open = session.store().send(session.request("GET", "proposals")).json();
+        session.show(open, () -> {
+            List<Json> proposals = open.list("proposals");
+            List<String> lines = new ArrayList<>(List.of("The store has " + Values.count(proposals.size(), "proposal") + "."));
+            for (Json proposal : proposals) {
+                lines.add("");
+                lines.addAll(ProposalReport.of(proposal));
+            }
+            return lines;
+        });
+    }
+}

@@ -1,0 +1,34 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Request;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(description = "Reject a proposal, or withdraw your own.")
+final class RejectCommand implements Runnable {
+    @Parameters(paramLabel = "PROPOSAL", description = "The number of the proposal.")
+    long number;
+
+    @Option(names = { "-m",
+            "--comment" }, paramLabel = "TEXT", description = "Why. Required for the proposal of somebody else.")
+    @Nullable
+    String comment;
+
+    private final Session session;
+
+    RejectCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public void run() {
+        Request request = session.request("DELETE", "proposals", String.valueOf(number)).with("comment", comment);
+        session.show(session.store().send(request.checkedBy("raft-config proposals")).json(),
+                () -> List.of("Proposal " + number + " is removed."));
+    }
+}

@@ -1,0 +1,67 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.Values;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(description = "Restore a backup into a store to which nothing was written. For administrators.", footer = """
+
+        If the store rejects the backup, because
+          - the file is invalid: use an intact one, or the later version that wrote it;
+          - it needs a feature level: raise that level;
+          - the store has data: unless that is this backup, start with empty data directories;
+          - it is too large: raise quarkus.http.limits.max-body-size or limits.value-size;
+          - of names or values: permit them in names.protected, or use the build that wrote them;
+          - of a key id: give all nodes that key, as secrets.key or in secrets.previous-keys;
+          - the store is full: raise limits.properties or limits.state-size on all nodes.
+        After an unknown outcome, the revision of the store is 0 unless the backup was restored.""")
+final class RestoreCommand implements Runnable {
+    @Parameters(paramLabel = "FILE", description = "The backup.")
+    Path file = Path.of("");
+
+    @Option(names = "--dry-run", description = "Only check the file.")
+    boolean isDryRun;
+
+    private final Session session;
+
+    RestoreCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public void run() {
+        session.requireWholeStore();
+        byte[] backup;
+        try {
+            backup = Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw Failure.ofFile("read", file, e);
+        }
+        // This logs in. Without a login, the store would close the connection during a large upload.
+        session.store().send(Request.get("status").withoutTimeout());
+        Json restored = session.store().send(new Request("POST", "restore").dryRun(isDryRun)
+                .body("application/octet-stream", backup).checkedBy("raft-config status")).json();
+        session.show(restored, () -> report(restored));
+    }
+
+    private List<String> report(Json restored) {
+        List<String> lines = new ArrayList<>();
+        lines.add((isDryRun ? "Dry run: the store can restore" : "Restored") + " revision " + restored.text("revision") + " of "
+                + Values.time(restored.text("takenAt")) + ". Properties: " + restored.text("properties") + ".");
+        if (restored.has("tokens")) {
+            lines.addAll(List.of("", "Tokens in the backup. Withdraw again those that you have withdrawn since:"));
+            restored.list("tokens").forEach(it -> lines.add("! " + it.text("id") + " of " + it.text("application")));
+        }
+        return lines;
+    }
+}

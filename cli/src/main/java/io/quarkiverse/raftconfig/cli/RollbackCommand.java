@@ -1,0 +1,45 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.function.UnaryOperator;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Request;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(description = "Restore the values of an older revision, as a new one.")
+final class RollbackCommand implements Runnable {
+    @Parameters(paramLabel = "REVISION", description = "The revision to restore, from the history.")
+    long revision;
+
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only names that begin with this.")
+    String prefix = "";
+
+    @Option(names = { "-y", "--yes" }, description = "Don't ask.")
+    boolean isConfirmed;
+
+    @Mixin
+    WriteOptions write = new WriteOptions();
+
+    @Mixin
+    AuthorOptions author = new AuthorOptions();
+
+    private final Session session;
+
+    RollbackCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public void run() {
+        new ConfirmedWrite(session, session.store(), prefix, this::request, UnaryOperator.identity())
+                .run(write.isDryRun, isConfirmed);
+    }
+
+    private Request request(boolean asDryRun) {
+        return author.addTo(write.addTo(session.request("POST", "rollbacks"), asDryRun))
+                .body(Json.EMPTY.with("toRevision", revision).with("prefix", prefix));
+    }
+}

@@ -1,0 +1,166 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.ExitCode;
+import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.client.Response;
+import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.client.StoreSettings;
+import io.quarkiverse.raftconfig.cli.report.WriteReport;
+import io.quarkiverse.raftconfig.cli.terminal.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** One run of {@code raft-config}: the options that all commands have, and what these select. */
+@Command(name = "raft-config", versionProvider = Session.Version.class, synopsisSubcommandLabel = "COMMAND", description = "Reads and changes the properties of a store, through its HTTP API.", footer = """
+
+        Stores are named in ~/.config/raft-config/stores.properties, or in the file RAFT_CONFIG_STORES:
+          default=staging
+          staging.url=https://a.example.com,https://b.example.com
+          staging.user=ann
+          staging.ca-file=/etc/ssl/acme.pem
+
+        Variables override the file: RAFT_CONFIG_STAGING_URL, _USER, _CA_FILE.
+        Credentials come from RAFT_CONFIG_STAGING_PASSWORD or _ACCESS_TOKEN, or from a prompt.
+        Without the name of a store, as in RAFT_CONFIG_PASSWORD, a variable applies to all stores.""")
+final class Session {
+    private static final int PAGE = 1000;
+
+    @Option(names = { "-s",
+            "--store" }, scope = ScopeType.INHERIT, paramLabel = "STORE", description = "A name, or URLs with commas. Default: RAFT_CONFIG_STORE.")
+    @Nullable
+    String storeName;
+
+    @Option(names = { "-a",
+            "--app" }, scope = ScopeType.INHERIT, paramLabel = "NAME", description = "Use the own properties of this application.")
+    @Nullable
+    String application;
+
+    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON, as the HTTP API does.")
+    boolean printsJson;
+
+    @Option(names = "--timeout", scope = ScopeType.INHERIT, paramLabel = "DURATION", description = "How long each address may take, up to 60s. Default: RAFT_CONFIG_TIMEOUT, or 10s.")
+    String timeout;
+
+    @Option(names = { "-h", "--help" }, scope = ScopeType.INHERIT, usageHelp = true, description = "Show this help.")
+    boolean showsHelp;
+
+    @Option(names = { "-V", "--version" }, versionHelp = true, description = "Show the version.")
+    boolean showsVersion;
+
+    private final Terminal terminal;
+    private final Map<String, String> environment;
+    private @Nullable Store store;
+
+    Session(Terminal terminal, Map<String, String> environment) {
+        this.terminal = terminal;
+        this.environment = environment;
+        this.timeout = environment.getOrDefault("RAFT_CONFIG_TIMEOUT", "10s");
+    }
+
+    Terminal terminal() {
+        return terminal;
+    }
+
+    /** The store of {@code --store}. */
+    Store store() {
+        if (store == null) {
+            store = new Store(new StoreSettings(storeName, environment), timeout(), terminal);
+        }
+        return store;
+    }
+
+    /** For commands that name their stores in arguments. */
+    Store store(String name) {
+        if (storeName != null) {
+            throw Failure.usage("This command names both stores in its arguments. Leave out --store.");
+        }
+        return new Store(new StoreSettings(name, environment), timeout(), terminal);
+    }
+
+    private Duration timeout() {
+        long millis = !timeout.matches("\\d{1,5}m?s") ? 0
+                : Long.parseLong(timeout.replaceAll("\\D", "")) * (timeout.endsWith("ms") ? 1 : 1000);
+        if (millis == 0 || millis > 60_000) {
+            throw Failure.usage("--timeout must be greater than 0 and at most 60s, such as 500ms or 30s.");
+        }
+        return Duration.ofMillis(millis);
+    }
+
+    /** A request with names, to which {@code --app} applies. */
+    Request request(String method, String... path) {
+        return new Request(method, path).with("application", application);
+    }
+
+    /** The name that the store has for {@code name}. */
+    String stored(String name) {
+        return application == null ? name : "%" + application + "." + name;
+    }
+
+    void requireWholeStore() {
+        if (application != null) {
+            throw Failure.usage("A backup has the whole store, so leave out --app. For one application, use export and apply.");
+        }
+    }
+
+    /** Reads pages until it has {@code limit} entries of the list {@code field}. Returns them as one page. */
+    Json readPages(Request request, String field, int limit) {
+        List<Json> entries = new ArrayList<>();
+        Json page;
+        do {
+            page = store().send(request.with("limit", Math.min(PAGE, limit - entries.size()))).json();
+            entries.addAll(page.list(field));
+            request.with("after", page.text("next"));
+        } while (page.has("next") && entries.size() < limit);
+        return page.with(field, entries);
+    }
+
+    void show(Json result, Supplier<List<String>> forPeople) {
+        if (printsJson) {
+            terminal.printJson(result.toString());
+        } else {
+            terminal.print(forPeople.get());
+        }
+    }
+
+    void showWrite(Json response) {
+        show(response, () -> WriteReport.of(response));
+    }
+
+    void showSaved(Response download, Path file) {
+        show(Json.EMPTY.with("revision", Long.valueOf(download.revision())).with("file", file.toString()),
+                () -> List.of("Saved revision " + download.revision() + " to " + file + "."));
+    }
+
+    /** @throws Failure unless the user agrees */
+    void confirm(List<String> preview, String question) {
+        terminal.note(preview);
+        terminal.note("");
+        String answer = terminal.ask(question + " [y/N] ").orElseThrow(() -> new Failure(ExitCode.REJECTED,
+                "Nothing was changed, because there was no answer. In a script, add --yes."));
+        if (!answer.equalsIgnoreCase("y") && !answer.equalsIgnoreCase("yes")) {
+            throw new Failure(ExitCode.REJECTED, "Nothing was changed.");
+        }
+    }
+
+    static final class Version implements IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] { "raft-config "
+                    + Objects.requireNonNullElse(Session.class.getPackage().getImplementationVersion(), "(not packaged)") };
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.terminal.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(description = "Set a property.")
+final class SetCommand implements Runnable {
+    @Parameters(index = "0", paramLabel = "NAME", description = "The name of the property.")
+    String name = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The new value.")
+    @Nullable
+    String value;
+
+    @Option(names = "--stdin", description = "Read the value from standard input, without its last line break. This may overwrite a secret.")
+    boolean readsInput;
+
+    @Option(names = "--secret", description = "As --stdin, and store the value encrypted.")
+    boolean isSecret;
+
+    @Mixin
+    PlanOptions plan = new PlanOptions();
+
+    @Mixin
+    ChangeOptions change = new ChangeOptions();
+
+    private final Session session;
+
+    SetCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public void run() {
+        boolean isFromInput = readsInput || isSecret;
+        if (isFromInput && value != null) {
+            throw Failure.usage("With --secret or --stdin, the value comes from standard input. Leave out VALUE:",
+                    "other users of this machine can see arguments.");
+        } else if (!isFromInput && value == null) {
+            throw Failure.usage("The value is missing. Add it after the name, or add --stdin or --secret.");
+        }
+        Store store = session.store();
+        Request request = session.request("PUT", "properties", name).with("secret", isSecret ? "true" : null)
+                .body("text/plain;charset=UTF-8", value == null ? input() : value.getBytes(StandardCharsets.UTF_8));
+        if (isFromInput) {
+            // The store overwrites a secret only with If-Match.
+            revision(store).ifPresent(request::ifMatch);
+        }
+        session.showWrite(store.send(change.addTo(plan.addTo(request), change.write.isDryRun, session.terminal())).json());
+    }
+
+    private byte[] input() {
+        Terminal terminal = session.terminal();
+        byte[] bytes;
+        try {
+            bytes = terminal.keyboard().isStandardInput()
+                    ? terminal.keyboard().ask("Value (hidden): ", true).orElse("").getBytes(StandardCharsets.UTF_8)
+                    : terminal.in().readAllBytes();
+        } catch (IOException e) {
+            throw Failure.usage("Can't read standard input: " + e.getMessage() + ".");
+        }
+        // This charset keeps all bytes, so that the store can reject those that are not UTF-8.
+        String text = new String(bytes, StandardCharsets.ISO_8859_1).replaceFirst("\r?\n\\z", "");
+        if (text.isEmpty()) {
+            throw Failure.usage("Standard input is empty, so nothing was changed. For an empty value, pass '' as VALUE.");
+        }
+        return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** Empty if the property does not exist. */
+    private Optional<String> revision(Store store) {
+        try {
+            return Optional.of(store.send(session.request("GET", "properties", name)).json().text("revision"));
+        } catch (Failure failure) {
+            if (failure.is("not-found")) {
+                return Optional.empty();
+            }
+            throw failure;
+        }
+    }
+}

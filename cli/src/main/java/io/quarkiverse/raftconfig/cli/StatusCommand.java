@@ -1,0 +1,54 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.cli.client.ExitCode;
+import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.StatusReport;
+import picocli.CommandLine.Command;
+
+@Command(description = "Show the members of the store, and the running applications.", footer = "%nThe exit code is 3 if the store has no leader.")
+final class StatusCommand implements Callable<Integer> {
+    private final Session session;
+
+    StatusCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() {
+        Json node = session.store().send(Request.get("status").withoutTimeout()).json();
+        Json status = Json.EMPTY.with("node", node).with("members", members(node)).with("running", running(node));
+        session.show(status, () -> StatusReport.of(status));
+        return (node.has("leader") || StatusReport.isFollower(node) ? ExitCode.DONE : ExitCode.NOT_REACHABLE).number();
+    }
+
+    private List<Json> members(Json node) {
+        Json membership = node.at("membership");
+        return Stream.of("voters", "oldVoters", "learners").flatMap(it -> membership.list(it).stream()).map(it -> it.text("id"))
+                .distinct().sorted().map(id -> id.equals(node.text("nodeId")) ? node : member(id)).toList();
+    }
+
+    private Json member(String id) {
+        try {
+            return session.store().send(Request.get("nodes", id, "status").withoutTimeout()).json();
+        } catch (Failure failure) {
+            return Json.EMPTY.with("nodeId", id).with("problem",
+                    failure.problem().isMissing() ? failure.getMessage() : failure.problem().text("detail"));
+        }
+    }
+
+    /** A follower does not know the applications. */
+    private Json running(Json node) {
+        if (StatusReport.isFollower(node)) {
+            return Json.MISSING;
+        }
+        Json all = session.store().send(Request.get("applications").withoutTimeout()).json();
+        return all.with("applications", all.list("applications").stream()
+                .filter(it -> session.application == null || it.text("name").equals(session.application)).toList());
+    }
+}

@@ -1,0 +1,69 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.Values;
+import io.quarkiverse.raftconfig.cli.terminal.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(description = "Manage the tokens with which an application follows the store. Needs --app.", synopsisSubcommandLabel = "COMMAND")
+final class TokenCommand {
+    private final Session session;
+
+    TokenCommand(Session session) {
+        this.session = session;
+    }
+
+    @Command(description = "Create a token, and print it. The store can't show it again.")
+    void create(
+            @Option(names = "--profile", split = ",", paramLabel = "PROFILE", description = "The profiles whose shared properties it reads. Default: prod.") @Nullable List<String> profiles,
+            @Option(names = { "-m",
+                    "--comment" }, paramLabel = "TEXT", description = "What it is for.") @Nullable String comment) {
+        Json token = send(new Request("POST", "applications", application(), "tokens")
+                .body(Json.EMPTY.with("profiles", profiles).with("comment", comment)));
+        session.show(token, () -> List.of(token.text("token")));
+        if (!token.list("sharedSecrets").isEmpty()) {
+            session.terminal().note("This token also reads shared secrets: " + String.join(", ", token.texts("sharedSecrets")));
+        }
+    }
+
+    @Command(description = "List the tokens, and how many instances use each.")
+    void list() {
+        Json tokens = send(Request.get("applications", application(), "tokens"));
+        session.show(tokens, () -> {
+            Table table = new Table("ID", "INSTANCES", "PROFILES", "BY", "AT", "COMMENT");
+            tokens.list("tokens").forEach(it -> table.add(it.text("id"), it.has("inUse") ? it.text("instances") : "unknown",
+                    String.join(",", it.texts("profiles")), it.text("by"), Values.time(it.text("at")),
+                    (it.has("ofEarlierSecret") ? "(of an earlier peer secret) " : "") + Values.cell(it.text("comment"))));
+            return table.lines();
+        });
+    }
+
+    @Command(description = "Withdraw a token. Its running instances keep their values, and new ones don't start.")
+    void withdraw(@Parameters(paramLabel = "ID", description = "From the list of tokens.") String id) {
+        // The token itself must not get into a URL, which proxies log.
+        if (!id.matches("\\p{XDigit}{1,32}")) {
+            throw Failure.usage("This is not the id of a token. raft-config token list shows the ids.");
+        }
+        session.show(send(new Request("DELETE", "applications", application(), "tokens", id)),
+                () -> List.of("The token " + id + " is withdrawn."));
+    }
+
+    private Json send(Request request) {
+        return session.store().send(request.checkedBy("raft-config token list --app " + application())).json();
+    }
+
+    private String application() {
+        if (session.application == null) {
+            throw Failure.usage("A token belongs to one application. Add its name, as in --app orders.");
+        }
+        return session.application;
+    }
+}

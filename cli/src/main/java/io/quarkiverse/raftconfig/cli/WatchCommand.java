@@ -1,0 +1,81 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Event;
+import io.quarkiverse.raftconfig.cli.client.ExitCode;
+import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.report.ChangeLines;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(description = "Show the properties, and then each change, until Ctrl+C.", footer = "%nIf a node fails, the watch continues at the next address, and misses no change.%nWith --json, each line is an object with event and data.")
+final class WatchCommand implements Runnable {
+    @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Only names that begin with this.")
+    @Nullable
+    String prefix;
+
+    @Option(names = "--from", paramLabel = "REVISION", description = "Show only the changes after this revision.")
+    @Nullable
+    String from;
+
+    private @Nullable String clusterId;
+    private final Session session;
+
+    WatchCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public void run() {
+        Store store = session.store();
+        boolean isConnected = false;
+        boolean hasStarted = false;
+        while (!session.terminal().isClosed()) {
+            try {
+                store.send(session.request("GET", "watch").with("prefix", prefix).with("from", from)
+                        .with("clusterId", from == null ? null : clusterId).onEvent(this::show));
+                hasStarted = true;
+                isConnected = true;
+            } catch (Failure failure) {
+                if (!hasStarted || failure.exitCode() != ExitCode.NOT_REACHABLE) {
+                    throw failure;
+                } else if (isConnected) {
+                    session.terminal().note("The store " + store.name() + " is not reachable. The watch waits for it.");
+                    isConnected = false;
+                }
+            }
+            store.moveOn();
+        }
+    }
+
+    private boolean show(Event event) {
+        Json data = event.data();
+        Json line = Json.EMPTY.with("event", event.name()).with("data", data);
+        switch (event.name()) {
+            case "snapshot" -> {
+                clusterId = data.has("clusterId") ? data.text("clusterId") : null;
+                session.show(line, () -> ListCommand.table(data));
+            }
+            case "change" -> session.show(line,
+                    () -> Stream.concat(Stream.of(""), ChangeLines.ofRevision("Revision", data).stream()).toList());
+            case "reset" -> {
+                from = null;
+                session.show(line, () -> List.of("", "The store lacks the next changes. These are its present properties:"));
+            }
+            default -> {
+                // A bookmark only moves the revision to continue from.
+            }
+        }
+        if (!event.id().isEmpty()) {
+            from = event.id();
+        }
+        return !session.terminal().isClosed();
+    }
+}

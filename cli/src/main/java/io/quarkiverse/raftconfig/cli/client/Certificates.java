@@ -1,0 +1,44 @@
+package io.quarkiverse.raftconfig.cli.client;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Trusts a private certificate authority. */
+final class Certificates {
+    private Certificates() {
+    }
+
+    /** @param file with one or more certificates in PEM. No others are trusted */
+    static SSLSocketFactory trusting(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+            trusted.load(null, null);
+            for (Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+                trusted.setCertificateEntry(String.valueOf(trusted.size()), certificate);
+            }
+            if (trusted.size() == 0) {
+                throw new CertificateException();
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(trusted);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context.getSocketFactory();
+        } catch (IOException e) {
+            throw Failure.ofFile("read", file, e);
+        } catch (GeneralSecurityException e) {
+            throw Failure.usage(file + " has no valid certificates. The CA file must have certificates in PEM, and no key.");
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package io.quarkiverse.raftconfig.cli.client;
+
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocketFactory;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends one request to one address, once. It uses {@link HttpURLConnection}, because {@code HttpClient} starts slowly, and has
+ * no timeout for a stream that falls silent.
+ *
+ * @param timeout how long the store may work on a request
+ * @param tls null to trust the certificates that Java trusts
+ */
+record Exchange(Duration timeout, @Nullable SSLSocketFactory tls) {
+    private static final int CONNECT_MILLIS_MAX = 5_000;
+    /** The store answers by itself after the timeout. Trials send an event at least every 5 seconds. */
+    private static final int GRACE_MILLIS = 6_000;
+    /** A watch has an event at least every 15 seconds. */
+    private static final int WATCH_MILLIS = 20_000;
+
+    /** The request has not reached a store, so it has changed nothing. */
+    static final class NotDelivered extends IOException {
+        NotDelivered(String reason) {
+            super(reason);
+        }
+    }
+
+    /**
+     * @param authorization null for none
+     * @throws IOException if the response is lost, unless it is {@link NotDelivered}
+     */
+    Response send(String address, Request request, @Nullable String authorization) throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) URI.create(address + request.target(timeout)).toURL()
+                .openConnection();
+        try {
+            prepare(connection, request, authorization);
+            deliver(connection, request);
+            return receive(connection, request);
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private void prepare(HttpURLConnection connection, Request request, @Nullable String authorization) throws IOException {
+        if (tls != null && connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(tls);
+        }
+        int millis = (int) timeout.toMillis();
+        boolean isWatch = request.isRead() && request.headers().getOrDefault("Accept", "").contains("event-stream");
+        connection.setConnectTimeout(Math.min(millis, CONNECT_MILLIS_MAX));
+        connection.setReadTimeout(millis + (isWatch ? WATCH_MILLIS : GRACE_MILLIS));
+        // A redirect could take the credentials to another server.
+        connection.setInstanceFollowRedirects(false);
+        connection.setRequestMethod(request.method());
+        // A kept connection may be closed while the user thinks. The outcome of the next write would then be unknown.
+        connection.setRequestProperty("Connection", "close");
+        if (!request.isRead()) {
+            // Without a fixed length, Java would repeat a failed write by itself.
+            connection.setDoOutput(true);
+            connection.setFixedLengthStreamingMode(request.body().length);
+            connection.setRequestProperty("Content-Type", "application/json");
+        }
+        request.headers().forEach(connection::setRequestProperty);
+        if (authorization != null) {
+            connection.setRequestProperty("Authorization", authorization);
+        }
+    }
+
+    private static void deliver(HttpURLConnection connection, Request request) throws NotDelivered {
+        try {
+            connection.connect();
+        } catch (UnknownHostException e) {
+            throw new NotDelivered("unknown host");
+        } catch (SSLHandshakeException e) {
+            throw new NotDelivered(e.getMessage() + ". For a private certificate authority, set RAFT_CONFIG_CA_FILE");
+        } catch (IOException e) {
+            throw new NotDelivered(String.valueOf(e.getMessage()));
+        }
+        if (!request.isRead()) {
+            try (OutputStream out = connection.getOutputStream()) {
+                out.write(request.body());
+            } catch (IOException e) {
+                throw new NotDelivered("it closed the connection during the request. A large file may exceed "
+                        + "quarkus.http.limits.max-body-size, or the limit of a proxy");
+            }
+        }
+    }
+
+    private static Response receive(HttpURLConnection connection, Request request) throws IOException {
+        int status = connection.getResponseCode();
+        if (status < 0) {
+            throw new IOException("the response is not HTTP");
+        } else if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+            // After a write, Java has dropped the body of this response.
+            return new Response(status, "", new byte[0], Json.MISSING);
+        }
+        String type = Objects.requireNonNullElse(connection.getContentType(), "");
+        InputStream stream = status < 400 ? connection.getInputStream() : connection.getErrorStream();
+        if (stream != null && type.startsWith("text/event-stream")) {
+            return listen(new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8)), request);
+        } else if (status / 100 == 3) {
+            throw new NotDelivered("it redirects to another address. Check the URL and the credentials");
+        } else if (status < 300 && connection.getHeaderField("Raft-Config-Node") == null) {
+            throw new NotDelivered("the response is not from a store. Check the URL");
+        }
+        Response response = Response.of(status, Objects.requireNonNullElse(connection.getHeaderField("ETag"), ""), type,
+                stream == null ? new byte[0] : read(stream, connection.getContentLength()));
+        if (status == HttpURLConnection.HTTP_NOT_FOUND && !response.isProblem()) {
+            throw new NotDelivered("there is no HTTP API at this path. Check the URL, and quarkus.raft-config.rest.enabled");
+        }
+        return response;
+    }
+
+    /** @param length negative if unknown. Java does not report a body that is shorter */
+    private static byte[] read(InputStream stream, int length) throws IOException {
+        if (length < 0) {
+            return stream.readAllBytes();
+        }
+        byte[] body = new byte[length];
+        if (stream.readNBytes(body, 0, length) < length) {
+            throw new EOFException("the response is incomplete");
+        }
+        return body;
+    }
+
+    /** The last event of a trial is the response. A watch has none: it ends in some way, and its caller continues it. */
+    private static Response listen(BufferedReader stream, Request request) throws IOException {
+        try {
+            for (Event event = Event.read(stream); event != null; event = Event.read(stream)) {
+                if (event.name().equals("result")) {
+                    return new Response(Integer.parseInt(event.data().text("status")), "", new byte[0],
+                            event.data().at("body"));
+                } else if (!request.listener().test(event)) {
+                    break;
+                }
+            }
+        } catch (IOException e) {
+            if (!request.isRead()) {
+                throw e;
+            }
+        }
+        if (!request.isRead()) {
+            throw new EOFException("the connection was closed during the trial");
+        }
+        return new Response(HttpURLConnection.HTTP_OK, "", new byte[0], Json.MISSING);
+    }
+}

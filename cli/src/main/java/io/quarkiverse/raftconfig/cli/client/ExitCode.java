@@ -1,0 +1,29 @@
+package io.quarkiverse.raftconfig.cli.client;
+
+/** Scripts depend on these numbers, so they never change. */
+public enum ExitCode {
+    DONE(0, "Done, planned or proposed."),
+    REJECTED(1, "Rejected, or not confirmed. Nothing was changed."),
+    USAGE(2, "Wrong arguments, settings or files. Nothing was changed."),
+    NOT_REACHABLE(3, "The store is not reachable, or has no leader. Nothing was changed."),
+    OUTCOME_UNKNOWN(4, "The outcome is unknown. The change may have been made."),
+    NOT_FOUND(5, "The property, revision, proposal or token does not exist."),
+    DIFFERENT(6, "With --exit-code: there are differences."),
+    BUG(70, "An error in this program.");
+
+    private final int number;
+    private final String meaning;
+
+    ExitCode(int number, String meaning) {
+        this.number = number;
+        this.meaning = meaning;
+    }
+
+    public int number() {
+        return number;
+    }
+
+    public String meaning() {
+        return meaning;
+    }
+}

@@ -1,0 +1,63 @@
+package io.quarkiverse.raftconfig.cli.client;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Ends a command, with a message for the user and an exit code. */
+public final class Failure extends RuntimeException {
+    private final ExitCode exitCode;
+    private final List<String> lines;
+    private final Json problem;
+
+    public Failure(ExitCode exitCode, String... lines) {
+        this(exitCode, List.of(lines), Json.MISSING);
+    }
+
+    /** @param problem the response of the store, which is shown after the lines */
+    Failure(ExitCode exitCode, List<String> lines, Json problem) {
+        super(String.join(" ", lines), null, false, false);
+        this.exitCode = exitCode;
+        this.lines = List.copyOf(lines);
+        this.problem = problem;
+    }
+
+    public static Failure usage(String... lines) {
+        return new Failure(ExitCode.USAGE, lines);
+    }
+
+    /** @param action such as {@code read} */
+    public static Failure ofFile(String action, Path file, IOException cause) {
+        String reason = cause instanceof FileSystemException known ? known.getReason() : cause.getMessage();
+        if (cause instanceof NoSuchFileException) {
+            reason = "no such file or directory. Check the path";
+        } else if (cause instanceof AccessDeniedException) {
+            reason = "permission denied";
+        } else if (cause instanceof FileAlreadyExistsException) {
+            reason = "it exists. Choose another name";
+        }
+        return usage("Can't " + action + " " + file + ": " + reason + ".");
+    }
+
+    public ExitCode exitCode() {
+        return exitCode;
+    }
+
+    public List<String> lines() {
+        return lines;
+    }
+
+    /** {@link Json#MISSING} unless the store has answered with a problem. */
+    public Json problem() {
+        return problem;
+    }
+
+    /** @param type of a problem, such as {@code not-found} */
+    public boolean is(String type) {
+        return problem.text("type").equals(Response.PROBLEM + type);
+    }
+}

@@ -1,0 +1,158 @@
+package io.quarkiverse.raftconfig.cli.client;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+
+/**
+ * An immutable JSON value. A missing field reads as empty, and unknown fields are kept. It does not use an
+ * {@code ObjectMapper}, whose classes would take longer to load than a command takes to run.
+ */
+public final class Json {
+    /** A missing field, or {@code null}. */
+    public static final Json MISSING = new Json(null);
+    public static final Json EMPTY = new Json(Map.of());
+    private static final JsonFactory FACTORY = new JsonFactory();
+
+    private final @Nullable Object value;
+
+    private Json(@Nullable Object value) {
+        this.value = value;
+    }
+
+    static Json parse(byte[] bytes) throws IOException {
+        try (JsonParser parser = FACTORY.createParser(bytes)) {
+            if (parser.nextToken() != JsonToken.START_OBJECT) {
+                throw new JsonParseException(parser, "not a JSON object");
+            }
+            return new Json(read(parser));
+        }
+    }
+
+    private static @Nullable Object read(JsonParser parser) throws IOException {
+        JsonToken token = parser.currentToken();
+        if (token == JsonToken.START_OBJECT) {
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+            while (parser.nextToken() != JsonToken.END_OBJECT) {
+                String name = parser.currentName();
+                parser.nextToken();
+                fields.put(name, read(parser));
+            }
+            return fields;
+        } else if (token == JsonToken.START_ARRAY) {
+            List<@Nullable Object> elements = new ArrayList<>();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                elements.add(read(parser));
+            }
+            return elements;
+        } else if (token.isNumeric()) {
+            return new BigDecimal(parser.getText());
+        } else if (token.isBoolean()) {
+            return parser.getBooleanValue();
+        }
+        return token == JsonToken.VALUE_NULL ? null : parser.getText();
+    }
+
+    /**
+     * This object with a new or replaced field.
+     *
+     * @param content a string, number, boolean, {@code Json}, or a list of these
+     */
+    public Json with(String field, @Nullable Object content) {
+        Map<Object, @Nullable Object> fields = new LinkedHashMap<>();
+        if (value instanceof Map<?, ?> present) {
+            fields.putAll(present);
+        }
+        fields.put(field, unwrapped(content));
+        return new Json(fields);
+    }
+
+    private static @Nullable Object unwrapped(@Nullable Object content) {
+        if (content instanceof List<?> list) {
+            return list.stream().map(Json::unwrapped).toList();
+        }
+        return content instanceof Json json ? json.value : content;
+    }
+
+    public boolean isMissing() {
+        return value == null;
+    }
+
+    public Json at(String field) {
+        return value instanceof Map<?, ?> fields ? new Json(fields.get(field)) : MISSING;
+    }
+
+    /** False for a field that is {@code null}. */
+    public boolean has(String field) {
+        return !at(field).isMissing();
+    }
+
+    public boolean isTrue(String field) {
+        return text(field).equals("true");
+    }
+
+    public String text() {
+        return value == null ? "" : value.toString();
+    }
+
+    public String text(String field) {
+        return at(field).text();
+    }
+
+    public List<Json> list(String field) {
+        return at(field).value instanceof List<?> elements ? elements.stream().map(Json::new).toList() : List.of();
+    }
+
+    public List<String> texts(String field) {
+        return list(field).stream().map(Json::text).toList();
+    }
+
+    public List<String> fieldNames() {
+        return value instanceof Map<?, ?> fields ? fields.keySet().stream().map(String::valueOf).toList() : List.of();
+    }
+
+    /** In one line. */
+    @Override
+    public String toString() {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator out = FACTORY.createGenerator(text)) {
+            write(value, out);
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing JSON to memory", e);
+        }
+        return text.toString();
+    }
+
+    private static void write(@Nullable Object content, JsonGenerator out) throws IOException {
+        if (content instanceof Map<?, ?> fields) {
+            out.writeStartObject();
+            for (Map.Entry<?, ?> field : fields.entrySet()) {
+                out.writeFieldName(field.getKey().toString());
+                write(field.getValue(), out);
+            }
+            out.writeEndObject();
+        } else if (content instanceof List<?> elements) {
+            out.writeStartArray();
+            for (Object element : elements) {
+                write(element, out);
+            }
+            out.writeEndArray();
+        } else {
+            // Without a codec, this writes strings, numbers, booleans and null.
+            out.writeObject(content);
+        }
+    }
+}

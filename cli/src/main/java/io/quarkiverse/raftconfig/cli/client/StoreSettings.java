@@ -1,0 +1,145 @@
+package io.quarkiverse.raftconfig.cli.client;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of one store. For {@code staging}, the setting {@code user} comes from the first of these:
+ * {@code RAFT_CONFIG_STAGING_USER}, {@code staging.user} in the file of stores, {@code RAFT_CONFIG_USER}. Errors never repeat a
+ * URL or a line of the file, because these may have a password.
+ */
+public final class StoreSettings {
+    private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]*");
+    private static final List<String> KEYS = List.of("url", "user", "ca-file");
+
+    private final Map<String, String> environment;
+    /** Null for a store that is given by its URLs. */
+    private final @Nullable String name;
+    private final Properties file;
+    private final List<String> addresses = new ArrayList<>();
+
+    /** @param store a name, or URLs with commas; null for the default store */
+    public StoreSettings(@Nullable String store, Map<String, String> environment) {
+        this.environment = environment;
+        String given = store != null ? store : variable("STORE").orElse(null);
+        this.file = given != null && given.contains("://") ? new Properties() : read(path());
+        String chosen = given != null ? given : file.getProperty("default");
+        if (chosen == null) {
+            throw Failure.usage(
+                    "No store is selected. Add --store with a name or a URL, such as --store http://localhost:8080,",
+                    "or set RAFT_CONFIG_STORE. See raft-config --help.");
+        }
+        this.name = NAME.matcher(chosen).matches() ? chosen : null;
+        String urls = name == null ? chosen
+                : own("url").orElseThrow(() -> Failure.usage("The store " + chosen + " is unknown. Add " + chosen + ".url to "
+                        + path() + ", or set " + variableName("url") + "."));
+        for (String url : urls.split(",", -1)) {
+            addresses.add(address(url.strip()));
+        }
+    }
+
+    /** For messages. */
+    String name() {
+        return name != null ? name : URI.create(addresses.get(0)).getRawAuthority();
+    }
+
+    /** Each one ends with {@code /v1}. */
+    List<String> addresses() {
+        return List.copyOf(addresses);
+    }
+
+    Optional<Path> caFile() {
+        return get("ca-file").map(Path::of);
+    }
+
+    Optional<String> get(String key) {
+        return own(key).or(() -> variable(key));
+    }
+
+    /** Ignores the variables for all stores. */
+    Optional<String> own(String key) {
+        return name == null ? Optional.empty()
+                : variable(name + "_" + key)
+                        .or(() -> Optional.ofNullable(file.getProperty(name + "." + key)).map(String::strip));
+    }
+
+    /** The variable that sets {@code key} for this store. */
+    String variableName(String key) {
+        return toVariable(name == null ? key : name + "_" + key);
+    }
+
+    private Optional<String> variable(String key) {
+        return nonEmpty(toVariable(key));
+    }
+
+    private Optional<String> nonEmpty(String variable) {
+        return Optional.ofNullable(environment.get(variable)).filter(it -> !it.isEmpty());
+    }
+
+    private static String toVariable(String key) {
+        return "RAFT_CONFIG_" + key.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    private Path path() {
+        Path home = Path.of(nonEmpty("HOME").orElseGet(() -> System.getProperty("user.home")));
+        return variable("STORES").map(Path::of).orElse(nonEmpty("XDG_CONFIG_HOME").map(Path::of)
+                .orElse(home.resolve(".config")).resolve("raft-config/stores.properties"));
+    }
+
+    private static Properties read(Path path) {
+        Properties properties = new Properties();
+        try (Reader reader = Files.newBufferedReader(path)) {
+            properties.load(reader);
+        } catch (NoSuchFileException e) {
+            return properties;
+        } catch (IOException e) {
+            throw Failure.ofFile("read", path, e);
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage(path + " has an invalid escape. Write a backslash twice.");
+        }
+        if (!properties.stringPropertyNames().stream()
+                .allMatch(it -> it.equals("default") || KEYS.contains(it.substring(it.indexOf('.') + 1)))) {
+            throw Failure.usage(path + " may have only default, NAME.url, NAME.user and NAME.ca-file.",
+                    "Put a password into the variable RAFT_CONFIG_NAME_PASSWORD.");
+        }
+        return properties;
+    }
+
+    private static String address(String url) {
+        URI uri;
+        try {
+            uri = new URI(url);
+        } catch (URISyntaxException e) {
+            throw invalidUrl();
+        }
+        String authority = uri.getRawAuthority();
+        if (authority != null && authority.contains("@")) {
+            throw Failure.usage("The URL of a store must not have credentials. Set RAFT_CONFIG_USER and RAFT_CONFIG_PASSWORD.");
+        } else if (authority == null || !List.of("http", "https").contains(String.valueOf(uri.getScheme()))
+                || !authority.matches("(\\[.*]|[^:]+)(:\\d{1,5})?") || uri.getPort() > 65535
+                || uri.getRawQuery() != null || uri.getRawFragment() != null) {
+            throw invalidUrl();
+        }
+        String path = uri.getRawPath().replaceFirst("/+$", "");
+        return uri.getScheme() + "://" + authority
+                + (path.isEmpty() ? "/raft-config/v1" : path.endsWith("/v1") ? path : path + "/v1");
+    }
+
+    private static Failure invalidUrl() {
+        return Failure.usage("A store is a name such as staging, or URLs with commas, such as https://config.example.com.");
+    }
+}

@@ -1,0 +1,106 @@
+package io.quarkiverse.raftconfig.cli.report;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+
+/** Shows one change in one line, in the format of the text report of an import. */
+public final class ChangeLines {
+    private ChangeLines() {
+    }
+
+    /** @param change a change, or the response to the write of one property, which lacks the old value */
+    public static String of(Json change) {
+        List<String> notes = notes(change);
+        return difference(change) + (notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")");
+    }
+
+    private static String difference(Json change) {
+        String name = change.text("name");
+        String value = Values.quoted(change, "value");
+        String old = Values.quoted(change, "old");
+        return switch (change.text("type")) {
+            case "NEW" -> "+ " + name + ": " + value;
+            case "REMOVE" -> "- " + name + ": " + old;
+            case "UPDATE" -> "~ " + name + ": " + old + " -> " + value
+                    + (old.equals(value) && value.endsWith("...") ? " differs after this" : "");
+            default -> change.has("removed") ? "- " + name
+                    : (change.text("version").equals("1") ? "+ " : "~ ") + name + ": " + value;
+        };
+    }
+
+    private static List<String> notes(Json change) {
+        List<String> notes = new ArrayList<>();
+        if (change.has("effect")) {
+            notes.add(effect(change));
+        }
+        List<String> users = change.list("usedBy").stream().map(it -> it.text("application")).distinct().toList();
+        if (users.size() > 1) {
+            notes.add("used by " + String.join(" and ", users));
+        }
+        if (change.has("shadowedBy")) {
+            notes.add("overridden by " + change.at("shadowedBy").text("source"));
+        }
+        change.list("hides").forEach(it -> notes.add("hides " + it.text("name") + ": " + Values.quoted(it, "value")));
+        if (change.has("didYouMean")) {
+            notes.add("did you mean " + change.text("didYouMean") + "?");
+        }
+        if (change.has("planned")) {
+            notes.add(times(change.at("planned")));
+        }
+        if (change.has("needsTrial")) {
+            notes.add("needs a trial");
+        }
+        if (change.has("needsApproval")) {
+            notes.add("needs approval");
+        }
+        return notes;
+    }
+
+    private static String effect(Json change) {
+        String effect = change.text("effect");
+        if (change.has("inactiveProfile") && !effect.equals("unknown")) {
+            return "inactive profile";
+        }
+        return switch (effect) {
+            case "unknown" -> "effect unknown";
+            case "restart" -> "after a restart";
+            case "live" -> change.has("keptBy") ? "live, in part after a restart" : effect;
+            default -> effect;
+        };
+    }
+
+    static String plan(Json plan) {
+        return plan.text("name") + ": " + (plan.has("value") || plan.has("masked") ? Values.quoted(plan, "value") : "removal")
+                + " at " + Values.time(plan.text("at"));
+    }
+
+    private static String times(Json plan) {
+        String at = Values.time(plan.text("at"));
+        return plan.text("kind").equals("END") ? "until " + at
+                : "from " + at + (plan.has("until") ? " until " + Values.time(plan.text("until")) : "");
+    }
+
+    static String drift(Json drift) {
+        String at = Values.time(drift.text("at"));
+        String who = (drift.text("by").isEmpty() ? "" : " by " + drift.text("by")) + " in revision " + drift.text("revision");
+        String why = drift.has("comment") ? ": " + Values.quoted(drift.text("comment")) : "";
+        return "! " + drift.text("name") + switch (drift.text("kind")) {
+            case "WRITTEN" -> " was written" + who + " at " + at + why;
+            case "REMOVED" -> " was removed" + who + " at " + at + why;
+            case "PLANNED" -> " has a change for " + at + ", planned" + who + why;
+            default -> " is new, or was removed in a revision that the history no longer has";
+        };
+    }
+
+    /** The head of a revision or a proposal, and its changes. */
+    public static List<String> ofRevision(String kind, Json revision) {
+        List<String> lines = new ArrayList<>();
+        lines.add(kind + " " + revision.text("revision") + (revision.text("by").isEmpty() ? "" : " by " + revision.text("by"))
+                + " at " + Values.time(revision.text("at"))
+                + (revision.has("comment") ? ": " + Values.quoted(revision.text("comment")) : ""));
+        revision.list("changes").forEach(it -> lines.add(of(it)));
+        return lines;
+    }
+}

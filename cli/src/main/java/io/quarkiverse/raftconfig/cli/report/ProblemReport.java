@@ -1,0 +1,22 @@
+package io.quarkiverse.raftconfig.cli.report;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+
+/** Shows why a store has rejected a request. */
+public final class ProblemReport {
+    private ProblemReport() {
+    }
+
+    public static List<String> of(Json problem) {
+        String detail = OptionNames.in(problem.text("detail"));
+        // The detail repeats the violations in one line.
+        Sections report = new Sections(!problem.has("violations") ? detail + "."
+                : problem.text("title") + ". Nothing was changed."
+                        + (detail.contains("--skip=refused") ? " To import the other properties, add --skip=refused." : ""));
+        report.warnByReason("Rejected", problem.list("violations"), "field", "message");
+        report.add("Changed by others", problem.list("drift"), ChangeLines::drift);
+        return report.lines();
+    }
+}

@@ -1,0 +1,55 @@
+package io.quarkiverse.raftconfig.cli.report;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+
+/**
+ * A summary, and lists with headings. No stored text begins a line, so it can't end a code block in the comment of a pull
+ * request, or be a command to a runner.
+ */
+final class Sections {
+    private final List<String> lines = new ArrayList<>();
+
+    Sections(String summary) {
+        lines.add(summary);
+    }
+
+    /** Adds nothing if there are no entries. */
+    <T> void add(String heading, List<T> entries, Function<T, String> line) {
+        if (!entries.isEmpty()) {
+            lines.add("");
+            lines.add(heading + ":");
+            entries.forEach(it -> lines.add(line.apply(it)));
+        }
+    }
+
+    void warn(String heading, List<String> warnings) {
+        add(heading, warnings, it -> "! " + it);
+    }
+
+    /** Shows each reason once, because most properties of a file may have the same one. */
+    void warnByReason(String heading, List<Json> entries, String nameField, String reasonField) {
+        Map<String, List<String>> names = new LinkedHashMap<>();
+        entries.forEach(it -> names.computeIfAbsent(OptionNames.in(it.text(reasonField)), reason -> new ArrayList<>())
+                .add(OptionNames.ofField(it.text(nameField))));
+        List<String> warnings = new ArrayList<>();
+        names.forEach((reason, all) -> {
+            if (all.size() == 1) {
+                warnings.add(all.get(0) + " " + reason);
+            } else {
+                warnings.add("Each of the next " + all.size() + " properties " + reason);
+                all.forEach(name -> warnings.add("  " + name));
+            }
+        });
+        warn(heading, warnings);
+    }
+
+    List<String> lines() {
+        return List.copyOf(lines);
+    }
+}

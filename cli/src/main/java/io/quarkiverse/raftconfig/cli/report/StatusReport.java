@@ -1,0 +1,83 @@
+package io.quarkiverse.raftconfig.cli.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.terminal.Table;
+
+/** Shows the members of a store, the running applications, and their problems. */
+public final class StatusReport {
+    private StatusReport() {
+    }
+
+    public static List<String> of(Json status) {
+        Json node = status.at("node");
+        List<String> lines = new ArrayList<>();
+        lines.add(summary(node));
+        Table members = new Table("MEMBER", "ROLE", "REVISION", "VERSION");
+        for (Json member : status.list("members")) {
+            members.add(member.text("nodeId"),
+                    member.has("role") ? member.text("role").toLowerCase(Locale.ROOT) : "unreachable",
+                    member.text("revision"), member.text("version"));
+        }
+        add(lines, members.lines(), status.list("members"));
+        Table applications = new Table("APPLICATION", "INSTANCES", "REVISION", "WITH SHARED TOKEN");
+        List<Json> running = status.at("running").list("applications");
+        running.forEach(it -> applications.add(it.text("name"), it.text("instances"), it.text("lowestRevision"),
+                it.text("sharedToken")));
+        add(lines, applications.lines(), running);
+        List<String> problems = problems(status);
+        add(lines, problems.stream().map(it -> "! " + it).toList(), problems);
+        return lines;
+    }
+
+    /** A follower knows neither the leader nor the members. */
+    public static boolean isFollower(Json node) {
+        return node.text("role").equals("OBSERVER");
+    }
+
+    private static String summary(Json node) {
+        String start = "Node " + node.text("nodeId") + " is at revision " + node.text("revision");
+        if (isFollower(node)) {
+            return start + ". It is a follower"
+                    + (node.has("ageMillis") ? ", and its values were confirmed " + node.text("ageMillis") + " ms ago." : ".");
+        }
+        return start + ", with feature level " + node.text("featureLevel") + ". "
+                + (node.has("leader") ? "The leader is " + node.text("leader") + "." : "It knows no leader.");
+    }
+
+    private static void add(List<String> lines, List<String> paragraph, List<?> entries) {
+        if (!entries.isEmpty()) {
+            lines.add("");
+            lines.addAll(paragraph);
+        }
+    }
+
+    private static List<String> problems(Json status) {
+        List<String> problems = new ArrayList<>();
+        for (Json member : status.list("members").isEmpty() ? List.of(status.at("node")) : status.list("members")) {
+            Stream.of("problem", "degraded", "waitingFor", "wayOut").filter(member::has)
+                    .forEach(it -> problems.add(member.text("nodeId") + ": " + member.text(it)));
+        }
+        Json running = status.at("running");
+        running.texts("missingMembers").forEach(it -> problems.add(it + ": its followers are not counted"));
+        if (running.has("unknown") && !running.text("unknown").equals("0")) {
+            problems.add("Instances that are starting, or have an earlier version: " + running.text("unknown"));
+        }
+        for (Json application : running.list("applications")) {
+            String name = application.text("name") + ": ";
+            for (Json build : application.list("builds")) {
+                build.list("failed").forEach(it -> problems.add(name + it.text("place") + " fails: " + it.text("reason")));
+                build.texts("warnings").forEach(it -> problems.add(name + it));
+                List<String> pending = build.at("restartPending").texts("names");
+                if (!pending.isEmpty()) {
+                    problems.add(name + "needs a restart for " + String.join(", ", pending));
+                }
+            }
+        }
+        return problems;
+    }
+}

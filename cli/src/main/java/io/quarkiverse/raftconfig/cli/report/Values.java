@@ -1,0 +1,49 @@
+package io.quarkiverse.raftconfig.cli.report;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+
+/** Shows values and times in one line. */
+public final class Values {
+    private static final String SECRET = "(secret)";
+    private static final int IN_REPORTS_MAX = 200;
+    private static final int IN_TABLES_MAX = 60;
+
+    private Values() {
+    }
+
+    /** @param holder a property, change or plan */
+    static String quoted(Json holder, String field) {
+        return holder.has("masked") ? SECRET : quoted(holder.text(field));
+    }
+
+    static String quoted(String text) {
+        String shown = start(text, IN_REPORTS_MAX);
+        return '"' + shown.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n")
+                + (shown.equals(text) ? "\"" : "\"...");
+    }
+
+    /** The value of a property or change, for a table. */
+    public static String cell(Json holder) {
+        return holder.has("masked") ? SECRET : cell(holder.text("value"));
+    }
+
+    public static String cell(String text) {
+        String shown = start(text, IN_TABLES_MAX);
+        return shown.replace("\n", "\\n") + (shown.equals(text) ? "" : "...");
+    }
+
+    /** Without the fraction of a second. */
+    public static String time(String instant) {
+        return instant.replaceFirst("\\.\\d+", "");
+    }
+
+    /** Such as "no changes", "1 change" or "2 changes". */
+    public static String count(int number, String noun) {
+        return (number == 0 ? "no" : String.valueOf(number)) + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    private static String start(String text, int lengthMax) {
+        return text.codePointCount(0, text.length()) <= lengthMax ? text
+                : text.substring(0, text.offsetByCodePoints(0, lengthMax));
+    }
+}

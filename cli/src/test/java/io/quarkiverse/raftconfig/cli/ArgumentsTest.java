@@ -1,0 +1,103 @@
+package io.quarkiverse.raftconfig.cli;
+
+import static io.quarkiverse.raftconfig.cli.FakeStore.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Names and values reach the store as they are typed, and wrong arguments don't reach it. */
+class ArgumentsTest {
+    @AutoClose
+    private final FakeStore store = new FakeStore();
+    private final User user = new User(store.url());
+
+    @BeforeEach
+    void acceptAll() {
+        store.answer(json(FakeStore.WRITTEN));
+    }
+
+    @Test
+    void encodesANameAndItsParameters() {
+        user.run("--app", "orders", "set", "tags.\"a/b c+d\"[0]", "1", "-m", "50% & more", "--for", "10m").success();
+
+        assertThat(store.requests().get(0).target()).startsWith("/properties/tags.%22a%2Fb%20c%2Bd%22%5B0%5D?")
+                .contains("application=orders", "comment=50%25%20%26%20more", "until=10m");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "@pom.xml", "-5", "${sys:user.name}", "\"quoted\"", "", "Grüße\n", "list" })
+    void sendsAValueUnchanged(String value) {
+        user.run("set", "x", value).success();
+
+        assertThat(store.requests().get(0).body()).isEqualTo(value);
+    }
+
+    @Test
+    void anUncheckedWriteNeedsForce() {
+        user.run("set", "x", "1").success();
+        user.run("set", "x", "1", "--force").success();
+
+        assertThat(store.requests().get(0).target()).contains("unchecked=reject");
+        assertThat(store.requests().get(1).target()).contains("unchecked=accept");
+    }
+
+    @Test
+    void aSecretComesFromAPipeWithoutItsLastLineBreakOrFromAHiddenPrompt() {
+        user.input = "two\nlines\n\n";
+        user.run("set", "x", "--secret").success();
+        user.typed.add("typed");
+        user.run("set", "x", "--secret").success();
+
+        assertThat(store.requests()).filteredOn(it -> it.method().equals("PUT"))
+                .allMatch(it -> it.target().contains("secret=true") && it.header("If-Match").equals("\"7\""))
+                .extracting(FakeStore.Received::body).containsExactly("two\nlines\n", "typed");
+        assertThat(user.prompts).singleElement().asString().endsWith("(hidden)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            set x canary --secret                 | Leave out VALUE
+            set x --secret                        | Standard input is empty
+            set x                                 | The value is missing
+            set x two canary                      | Too many arguments
+            set x 1 --password=canary             | Unknown option --password.
+            set x 1 -pcanary                      | Unknown option.
+            set x can\uFFFDary                    | LC_ALL=C.UTF-8
+            histroy                               | Did you mean history?
+            unset ..                              | is not a valid name
+            token withdraw canary.x --app orders  | not the id of a token
+            token create                          | --app orders
+            backup file --app orders              | leave out --app
+            apply missing.properties              | no such file
+            apply pom.xml --exit-code             | needs --dry-run
+            diff a b --store c                    | Leave out --store
+            get x --timeout 5                     | such as 500ms or 30s
+            get x --store 127.0.0.1:1             | URLs with commas
+            """)
+    void rejectsWrongArgumentsWithoutRepeatingAValue(String arguments, String message) {
+        assertThat(user.run(arguments.split(" ")).failure(2)).contains(message).doesNotContain("canary");
+
+        assertThat(store.requests()).isEmpty();
+    }
+
+    @Test
+    void everyCommandHasHelpAndCompletion() {
+        String help = user.run("--help").success();
+        List<String> commands = Pattern.compile("(?m)^  ([a-z]+)  +[A-Z]").matcher(help).results().map(it -> it.group(1))
+                .toList();
+        String completion = user.run("completion").success();
+
+        assertThat(commands).hasSizeGreaterThan(15).allSatisfy(command -> {
+            assertThat(user.run(command, "--help").success()).startsWith("Usage: raft-config " + command).contains("--app");
+            assertThat(completion).contains("_picocli_raft-config_" + command);
+        });
+    }
+}

@@ -1,0 +1,88 @@
+package io.quarkiverse.raftconfig.cli;
+
+import static io.quarkiverse.raftconfig.cli.FakeStore.json;
+import static io.quarkiverse.raftconfig.cli.FakeStore.problem;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The store gets only the changes that the user has seen. */
+class ConfirmationTest {
+    @AutoClose
+    private final FakeStore store = new FakeStore();
+    private final User user = new User(store.url());
+
+    private static FakeStore.Answer revision(int number) {
+        return json("{'revision':" + number + "}");
+    }
+
+    private static FakeStore.Answer change(String old) {
+        return json("{'revision':9,'changes':[{'name':'x','type':'UPDATE','old':'" + old + "','value':'1'}]}");
+    }
+
+    private List<FakeStore.Received> writes() {
+        return store.requests().stream().filter(it -> it.method().equals("POST") && !it.target().contains("dryRun")).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(value = { "n|Nothing was changed.", "''|add --yes" }, delimiter = '|')
+    void writesNothingWithoutAYes(String answer, String message) {
+        store.answer(revision(5), change("0"));
+        user.input = answer;
+
+        assertThat(user.run("rollback", "3").failure(1)).contains("~ x: \"0\" -> \"1\"", "[y/N]", message);
+
+        assertThat(writes()).isEmpty();
+    }
+
+    @Test
+    void asksOnceIfOnlyOtherPropertiesChangeMeanwhile() {
+        store.answer(revision(5), change("0"), problem(412, "revision-mismatch"), revision(6), change("0"));
+        user.input = "y\n";
+
+        assertThat(user.run("rollback", "3", "--timeout", "60s").success()).startsWith("Revision 9: 1 change.");
+
+        assertThat(writes()).extracting(it -> it.header("If-Match")).containsExactly("\"5\"", "\"6\"");
+        assertThat(writes()).extracting(it -> it.header("Idempotency-Key")).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void asksAgainIfTheWriteWouldNowDoSomethingElse() {
+        store.answer(revision(5), change("0"), problem(412, "revision-mismatch"), revision(6), change("fixed"));
+        user.input = "y\nn\n";
+
+        assertThat(user.run("rollback", "3", "--timeout", "60s").failure(1)).contains("~ x: \"fixed\" -> \"1\"");
+
+        assertThat(writes()).hasSize(1);
+    }
+
+    @Test
+    void doesNotAskIfNothingDiffers() {
+        store.answer(revision(5), json("{'revision':5,'dryRun':true,'changes':[]}"));
+
+        assertThat(user.run("rollback", "3").success()).isEqualTo("Revision 5: no changes.\n");
+
+        assertThat(writes()).isEmpty();
+    }
+
+    @Test
+    void aFileIsSentWithAllGuardsAndItsFormat(@TempDir Path directory) throws IOException {
+        store.answer(revision(5), change("0"));
+        Path file = Files.writeString(directory.resolve("my flags.yaml"), "flags: {}");
+
+        user.run("apply", file.toString(), "--format", "flagd", "--app", "orders", "--yes").success();
+
+        assertThat(writes().get(0).target()).contains("format=flagd", "application=orders", "mode=replace", "maxRemovals=5",
+                "unused=reject", "secrets=missing", "unchecked=reject", "my%2Bflags.yaml");
+        assertThat(writes().get(0).header("Content-Type")).isEqualTo("application/yaml");
+    }
+}

@@ -1,0 +1,153 @@
+package io.quarkiverse.raftconfig.cli;
+
+import static io.quarkiverse.raftconfig.cli.FakeStore.events;
+import static io.quarkiverse.raftconfig.cli.FakeStore.json;
+import static io.quarkiverse.raftconfig.cli.FakeStore.lost;
+import static io.quarkiverse.raftconfig.cli.FakeStore.problem;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.quarkiverse.raftconfig.it.Ports;
+
+/** A request goes to the next address, and the exit code says what is known about a write. */
+class FailoverTest {
+    @AutoClose
+    private final FakeStore a = new FakeStore();
+    @AutoClose
+    private final FakeStore b = new FakeStore();
+    private final User user = new User(a.url(), b.url());
+
+    @Test
+    void repeatsALostWriteAtTheNextAddressWithTheSameKey() {
+        a.answer(lost());
+        b.answer(json(FakeStore.WRITTEN));
+
+        assertThat(user.run("set", "x", "1").success()).startsWith("Revision 7: 1 change.");
+
+        assertThat(a.requests()).hasSize(1);
+        assertThat(b.requests().get(0).header("Idempotency-Key")).isNotEmpty()
+                .isEqualTo(a.requests().get(0).header("Idempotency-Key"));
+    }
+
+    @Test
+    void givesEachWriteANewKey() {
+        a.answer(json(FakeStore.WRITTEN));
+
+        user.run("set", "x", "1").success();
+        user.run("unset", "x").success();
+
+        assertThat(a.requests()).extracting(it -> it.header("Idempotency-Key")).doesNotContain("").doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aStoreThatRefusesConnectionsIsNotReachable() {
+        String closed = "http://127.0.0.1:" + Ports.free();
+
+        assertThat(new User(closed).run("set", "x", "1").failure(3)).contains("Nothing was changed", "! " + closed);
+    }
+
+    @Test
+    void aStoreWithoutALeaderIsNotReachable() {
+        a.answer(problem(503, "no-leader"));
+        b.answer(problem(503, "no-leader"));
+
+        assertThat(user.run("set", "x", "1", "--timeout", "300ms").failure(3)).contains("Nothing was changed", "no-leader");
+    }
+
+    @Test
+    void theOutcomeStaysUnknownIfNoAddressCanReportIt() {
+        a.answer(problem(504, "outcome-unknown"));
+        b.answer(problem(503, "no-leader"));
+
+        assertThat(user.run("set", "x", "1", "--timeout", "300ms").failure(4))
+                .contains("may have been made", "raft-config history")
+                .doesNotContain("Nothing was changed");
+    }
+
+    @Test
+    void aLaterRejectionDoesNotProveThatALostWriteFailed() {
+        a.answer(FakeStore.of(502, "text/html", "Bad gateway"));
+        b.answer(problem(422, "refused"));
+
+        assertThat(user.run("set", "x", "1").failure(4)).contains("HTTP status 502", "rejected a repetition: It is refused");
+    }
+
+    @Test
+    void aLostDryRunHasChangedNothing() {
+        a.answer(lost());
+        b.answer(lost());
+
+        user.run("set", "x", "1", "--dry-run", "--timeout", "300ms").failure(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "token create --app orders", "token withdraw 3fa9c1d2e07b55aa --app orders", "reject 4" })
+    void doesNotRepeatALostWriteThatHasNoKey(String command) {
+        a.answer(lost());
+
+        assertThat(user.run(command.split(" ")).failure(4))
+                .containsPattern("To check, run: raft-config (token list|proposals)");
+
+        assertThat(a.requests()).hasSize(1);
+        assertThat(b.requests()).isEmpty();
+    }
+
+    @Test
+    void doesNotTakeARejectionToAnotherAddress() {
+        a.answer(problem(422, "refused"));
+
+        User.Run run = user.run("set", "x", "1", "--json");
+
+        assertThat(run.failure(1)).isEqualTo("It is refused.\n");
+        assertThat(run.out()).startsWith("{\"type\":\"urn:raft-config:problem:refused\"");
+        assertThat(b.requests()).isEmpty();
+    }
+
+    @Test
+    void repeatsATrialWhoseStreamEndsWithoutAResult() {
+        String step = "1 step {'step':'one','open':1,'fine':0,'objected':0,'lost':0,'unable':0}";
+        a.answer(events(step, step));
+        b.answer(events(step, "2 result {'status':200,'body':" + FakeStore.WRITTEN + "}"));
+
+        User.Run run = user.run("set", "--trial", "x", "1");
+
+        assertThat(run.success()).startsWith("Revision 7");
+        assertThat(run.err()).isEqualTo("Trying on one instance of each application: 1 open\n");
+        assertThat(b.requests().get(0).target()).startsWith("/properties/x?").contains("trial=20s");
+    }
+
+    @Test
+    void savesNeitherAPartOfABackupNorThePageOfAnotherServer(@TempDir Path directory) {
+        a.answer(exchange -> {
+            exchange.sendResponseHeaders(200, 1000);
+            exchange.getResponseBody().write(new byte[10]);
+            exchange.getResponseBody().flush();
+            throw new IOException("cut on purpose");
+        });
+        b.answer(exchange -> {
+            exchange.getResponseHeaders().clear();
+            FakeStore.of(200, "text/html", "Log in").send(exchange);
+        });
+
+        String error = user.run("backup", directory.resolve("file").toString(), "--timeout", "300ms").failure(3);
+
+        assertThat(error).contains("not from a store");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aWrongPathIsNotAMissingProperty() {
+        a.answer(FakeStore.of(404, "text/html", "Not found"));
+        b.answer(FakeStore.of(404, "text/html", "Not found"));
+
+        assertThat(user.run("get", "x").failure(3)).contains("no HTTP API at this path");
+    }
+}

@@ -1,0 +1,105 @@
+package io.quarkiverse.raftconfig.cli;
+
+import static io.quarkiverse.raftconfig.cli.FakeStore.json;
+import static io.quarkiverse.raftconfig.cli.FakeStore.problem;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Map;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stores come from a file, and credentials from variables or a prompt. */
+class LoginTest {
+    @AutoClose
+    private final FakeStore store = new FakeStore();
+    private final User user = new User(store.url());
+
+    private final Path file;
+
+    LoginTest(@TempDir Path directory) {
+        file = directory.resolve("stores.properties");
+    }
+
+    @BeforeEach
+    void nameTheStore() throws IOException {
+        Files.writeString(file, "default=eu-west\neu-west.url=" + store.url() + "/raft-config/\neu-west.user=ann\n");
+        user.variables.remove("RAFT_CONFIG_STORE");
+        user.variables.put("RAFT_CONFIG_STORES", file.toString());
+        store.answer(json(FakeStore.WRITTEN));
+    }
+
+    private static String basic(String login) {
+        return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void theCredentialsOfAStoreWinAgainstThoseForAll() {
+        user.variables.putAll(Map.of("RAFT_CONFIG_ACCESS_TOKEN", "all\n", "RAFT_CONFIG_USER", "ben"));
+        user.run("get", "x").success();
+        user.variables.put("RAFT_CONFIG_EU_WEST_PASSWORD", "Xy$$42");
+        user.run("get", "x").success();
+
+        assertThat(store.requests()).extracting(it -> it.header("Authorization")).containsExactly("Bearer all",
+                basic("ann:Xy$$42"));
+        assertThat(store.requests().get(0).target()).startsWith("/properties/x?");
+    }
+
+    @Test
+    void asksForThePasswordWhenTheStoreNeedsOne() {
+        store.answer(problem(401, "unauthorized"), json(FakeStore.WRITTEN));
+        user.typed.add("typed");
+
+        user.run("set", "x", "1").success();
+
+        assertThat(user.prompts).containsExactly("Password of ann for eu-west: (hidden)");
+        assertThat(store.requests()).extracting(it -> it.header("Authorization")).containsExactly("", basic("ann:typed"));
+    }
+
+    @Test
+    void namesTheVariablesIfThereIsNoTerminal() {
+        store.answer(problem(401, "unauthorized"));
+
+        assertThat(user.run("get", "x").failure(1)).contains("needs a login", "RAFT_CONFIG_EU_WEST_PASSWORD");
+    }
+
+    @Test
+    void followsNoRedirect() {
+        store.answer(exchange -> {
+            exchange.getResponseHeaders().set("Location", store.url() + "/login");
+            exchange.sendResponseHeaders(302, -1);
+        });
+
+        assertThat(user.run("get", "x").failure(3)).contains("redirects");
+
+        assertThat(store.requests()).hasSize(1);
+    }
+
+    @Test
+    void saysHowToNameAStore() throws IOException {
+        assertThat(user.run("get", "x", "--store", "staging").failure(2)).contains("staging.url to " + file);
+
+        Files.delete(file);
+        assertThat(user.run("get", "x").failure(2)).contains("No store is selected");
+    }
+
+    @Test
+    void rejectsMisplacedCredentialsWithoutRepeatingThem() throws IOException {
+        user.variables.put("RAFT_CONFIG_ACCESS_TOKEN", "canary\ncanary");
+        assertThat(user.run("get", "x").failure(2)).contains("invalid characters").doesNotContain("canary");
+
+        assertThat(user.run("get", "x", "--store", store.url().replace("//", "//ann:canary@")).failure(2))
+                .contains("must not have credentials").doesNotContain("canary");
+
+        Files.writeString(file, "eu-west.password=canary");
+        assertThat(user.run("get", "x").failure(2)).contains("Put a password into the variable").doesNotContain("canary");
+        assertThat(store.requests()).isEmpty();
+    }
+}

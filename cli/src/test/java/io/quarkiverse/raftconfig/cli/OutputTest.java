@@ -1,0 +1,103 @@
+package io.quarkiverse.raftconfig.cli;
+
+import static io.quarkiverse.raftconfig.cli.FakeStore.json;
+import static io.quarkiverse.raftconfig.cli.FakeStore.problem;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the command prints can't control a terminal or the runner of a pipeline. */
+class OutputTest {
+    /** In JSON: an escape sequence, one in a single character, a carriage return, and a change of direction. */
+    private static final String TEXT = "a\\u001b[2J\\u009b1m\\rb\\u202e\\n::error::##[error]";
+    private static final String PROPERTY = "{'name':'x','value':'T','old':'T','type':'UPDATE','revision':1,'by':'T','modifiedBy':'T','comment':'T'}";
+
+    @AutoClose
+    private final FakeStore store = new FakeStore();
+    private final User user = new User(store.url());
+
+    private static FakeStore.Answer with(String body) {
+        return json(body.replace("P", PROPERTY).replace("'T'", "'" + TEXT + "'"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            list              | {'properties':[P]}
+            history           | {'revisions':[{'by':'T','comment':'T','changes':[P]}]}
+            set x 1           | P
+            rollback 1 --yes  | {'revision':1,'changes':[P],'skipped':[{'name':'x','reason':'T'}]}
+            proposals         | {'proposals':[{'by':'T','comment':'T','changes':[P]}]}
+            token list -a x   | {'tokens':[{'id':'1','by':'T','comment':'T'}]}
+            """)
+    void reportsAndTablesShowInvisibleCharacters(String command, String response) {
+        store.answer(with(response));
+
+        assertThat(user.run(command.split(" ")).success()).contains("a<U+001B>[2J<U+009B>1m<U+000D>b<U+202E>")
+                .doesNotContain("\u001b", "\r", "\n::", "##[");
+    }
+
+    @Test
+    void aValueKeepsItsLinesAndJsonKeepsItsMeaning() {
+        store.answer(with("P"));
+
+        assertThat(user.run("get", "x").success()).startsWith("a\\u001B[2J\\u009B1m\\u000Db").hasLineCount(2);
+        assertThat(user.run("get", "x", "--json").success()).contains("\"a\\u001B[2J\\u009B1m\\rb\\u202E\\n").hasLineCount(1);
+    }
+
+    @Test
+    void anErrorIsEscapedAndNamesTheOptionsOfTheCommand() {
+        store.answer(FakeStore.of(409, "application/problem+json", """
+                {"type":"urn:raft-config:problem:conflict","detail":"Add drift=keep or unchecked=accept",
+                 "drift":[{"name":"x","kind":"WRITTEN","by":"\\u001b[2J","revision":4,"at":"noon"}]}"""));
+
+        assertThat(user.run("set", "x", "1").failure(1)).isEqualTo("""
+                Add --drift=keep or --force.
+
+                Changed by others:
+                ! x was written by <U+001B>[2J in revision 4 at noon
+                """);
+    }
+
+    @Test
+    void aListHasAllPagesAlsoAfterAnEmptyOne() {
+        store.answer(json("{'properties':[{'name':'long.name','value':'1'}],'next':'p2'}"),
+                json("{'properties':[],'next':'p3'}"),
+                json("{'properties':[{'name':'y','value':null,'masked':true,'revision':3}]}"));
+
+        assertThat(user.run("list").success()).isEqualTo("""
+                NAME       VALUE     REVISION  BY  AT
+                long.name  1
+                y          (secret)  3
+                """);
+        assertThat(store.requests().get(2).target()).contains("after=p3");
+    }
+
+    @Test
+    void theStatusFailsForAMemberWithoutALeaderButNotForAFollower() {
+        store.answer(json("{'nodeId':'a','role':'CANDIDATE','leader':null}"));
+        User.Run member = user.run("status");
+        store.answer(json("{'nodeId':'f','role':'OBSERVER','leader':null,'ageMillis':12}"));
+
+        assertThat(member.exitCode()).isEqualTo(3);
+        assertThat(member.out()).contains("It knows no leader.");
+        assertThat(user.run("status").success()).contains("It is a follower, and its values were confirmed 12 ms ago.");
+    }
+
+    @Test
+    void aFailedExportLeavesItsFileAlone(@TempDir Path directory) throws IOException {
+        store.answer(problem(403, "forbidden"));
+        Path file = Files.writeString(directory.resolve("shop.properties"), "x=1");
+
+        user.run("export", file.toString()).failure(1);
+
+        assertThat(file).hasContent("x=1");
+    }
+}
