@@ -92,10 +92,48 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- Makes Maven build it first. Only the image has it. -->
+        <dependency>
+            <groupId>io.quarkiverse.raftconfig</groupId>
+            <artifactId>quarkus-raft-config-cli</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
         <plugins>
+            <plugin>
+                <!-- The Dockerfile can copy only files of this module. -->
+                <artifactId>maven-resources-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>command</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>copy-resources</goal>
+                        </goals>
+                        <configuration>
+                            <outputDirectory>${project.build.directory}/cli</outputDirectory>
+                            <resources>
+                                <resource>
+                                    <directory>../cli</directory>
+                                    <includes>
+                                        <include>raft-config</include>
+                                    </includes>
+                                </resource>
+                                <resource>
+                                    <directory>../cli/target</directory>
+                                    <includes>
+                                        <include>raft-config.jar</include>
+                                    </includes>
+                                </resource>
+                            </resources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>

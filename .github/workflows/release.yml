@@ -54,7 +54,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - run: .ci/release "$GITHUB_REF_NAME" target/release -Dgpg.skip
+      - uses: graalvm/setup-graalvm@v1
+        with: { distribution: graalvm-community, java-version: 25, set-java-home: false }
+      - run: .ci/release "$GITHUB_REF_NAME" target/release -Dgpg.skip -Dnative
       - name: Attach the command to the release on GitHub
         run: gh release upload "$GITHUB_REF_NAME" target/release/cli/*
         env:
