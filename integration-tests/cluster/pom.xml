@@ -33,6 +33,8 @@
         <!-- If it is set, replicas run this native executable of the same application instead. -->
         <cluster.executable/>
         <cluster.store>${project.basedir}/../../store/target/quarkus-app/quarkus-run.jar</cluster.store>
+        <!-- The directory of the command raft-config. -->
+        <cluster.cli>${project.basedir}/../../cli</cluster.cli>
         <cluster.orders>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</cluster.orders>
         <cluster.app-for-archive>${project.basedir}/../app/target/app-for-archive/quarkus-run.jar</cluster.app-for-archive>
         <cluster.next-version>${project.basedir}/../app/target/next-version/quarkus-run.jar</cluster.next-version>
@@ -90,6 +92,7 @@
                     <systemPropertyVariables>
                         <cluster.app>${cluster.app}</cluster.app>
                         <cluster.store>${cluster.store}</cluster.store>
+                        <cluster.cli>${cluster.cli}</cluster.cli>
                         <cluster.live>${project.basedir}/../live/target/quarkus-app/quarkus-run.jar</cluster.live>
                         <cluster.orders>${cluster.orders}</cluster.orders>
                         <cluster.executable>${cluster.executable}</cluster.executable>
@@ -294,6 +297,7 @@
                 <cluster.executable>${project.basedir}/../app/target/shop-runner</cluster.executable>
                 <cluster.orders>${project.basedir}/../orders/target/orders-runner</cluster.orders>
                 <cluster.store>${project.basedir}/../../store/target/store-runner</cluster.store>
+                <cluster.cli>${project.basedir}/../../cli/target</cluster.cli>
             </properties>
         </profile>
         <profile>

@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterAll;
@@ -19,40 +20,38 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of {@code docs/git.md}, with two clusters and a Git repository. Needs {@code git} and {@code curl}. */
+import io.quarkiverse.raftconfig.it.cluster.Shell.Run;
+
+/**
+ * The commands of {@code docs/git.md}, with a Git repository. Staging has three members, and production one. Needs {@code git}.
+ */
 @Tag("thorough")
 class GitPageIT {
     private static final Path PAGE = Path.of("..", "..", "docs", "git.md");
     private static final String API = "/raft-config/v1";
     private static final List<Cluster> CLUSTERS = Stream.of("staging", "production").map(
-            it -> Cluster.of(ThreeReplicas.app(), ThreeReplicas.directory(GitPageIT.class).resolve(it), LongLimits.JVM, 1))
+            it -> Cluster.of(ThreeReplicas.app(), ThreeReplicas.directory(GitPageIT.class).resolve(it), LongLimits.JVM,
+                    it.equals("staging") ? 3 : 1))
             .toList();
     private static final Replica STAGING = CLUSTERS.get(0).replicas().get(0);
     private static final Replica PRODUCTION = CLUSTERS.get(1).replicas().get(0);
     private static final int HISTORY = 10;
+    private static final String APPLY = "raft-config apply %1$s/%2$s.properties --store %1$s --prefix %2$s. --yes";
 
     private final Path repository;
+    private final Shell shell;
 
-    private record Run(int exitCode, String output) {
-        String success() {
-            assertThat(exitCode).as(output).isZero();
-            return output;
-        }
-
-        String failure() {
-            assertThat(exitCode).as(output).isNotZero();
-            return output;
-        }
-    }
-
-    GitPageIT(@TempDir Path repository) {
-        this.repository = repository;
+    GitPageIT(@TempDir Path root) throws IOException {
+        this.repository = Files.createDirectory(root.resolve(root.getFileName()));
+        shell = new Shell(repository);
+        Map.of("GIT_CONFIG_NOSYSTEM", "1", "GIT_AUTHOR_NAME", "Ann", "GIT_COMMITTER_NAME", "Ann", "EMAIL", "ann@example.com",
+                "RAFT_CONFIG_STAGING_URL", StoreMembers.urls(CLUSTERS.get(0).replicas()),
+                "RAFT_CONFIG_PRODUCTION_URL", PRODUCTION.uri().toString()).forEach(shell::set);
     }
 
     @BeforeAll
     static void start() {
         PRODUCTION.set("quarkus.raft-config.history.revisions", String.valueOf(HISTORY));
-        STAGING.start();
         PRODUCTION.start();
         CLUSTERS.forEach(Cluster::start);
     }
@@ -74,11 +73,9 @@ class GitPageIT {
         }
         remove(PRODUCTION, "filler");
         Api.write(STAGING, "shop.discount-percent", "10");
-        // Each test has sources of its own.
-        Files.writeString(repository.resolve("import.sh"),
-                block("Set up", "sh", 0).replace("acme/config/", repository.getFileName() + "/"));
-        run("git init -q . && git checkout -q -b main").success();
-        assertThat(run(block("Set up", "shell", 0)).success()).contains("Imported: no changes", "= shop.discount-percent");
+        // Each test has sources of its own, which are paths in the repository.
+        run("git init -q .. && git checkout -q -b main").success();
+        assertThat(run(block("Set up", "shell", 0)).success()).contains(": no changes.", "= shop.discount-percent");
     }
 
     @Test
@@ -93,14 +90,14 @@ class GitPageIT {
         // when it is merged and applied, then the history has its commit
         String commit = run("git checkout -q main && git merge -q --no-ff -m Merge sale && git rev-parse --short HEAD")
                 .success();
-        assertThat(apply().success()).startsWith("Imported: 2 changes.");
+        assertThat(apply().success()).containsPattern("^Revision \\d+: 2 changes.");
         assertThat(values(STAGING)).isEqualTo(Map.of("shop.banner", "Sale", "shop.discount-percent", "15"));
         assertThat(STAGING.get(API + "/revisions/" + revision(STAGING)).json().path("comment").asText())
                 .endsWith("/staging/shop.properties at " + commit.strip() + " (2 properties)");
 
         // and a repeated run makes no revision
         long revision = revision(STAGING);
-        assertThat(apply().success()).startsWith("Imported: no changes.");
+        assertThat(apply().success()).startsWith("Revision " + revision + ": no changes.\n");
         assertThat(revision(STAGING)).isEqualTo(revision);
     }
 
@@ -116,13 +113,13 @@ class GitPageIT {
 
         // then the nightly check fails as on the page, whose cluster knows the names of its callers
         String shown = block("Find drift", "text", 0).replace(" by ann", "");
-        assertThat(withoutNumbers(run(check).failure())).contains(withoutNumbers(shown));
+        assertThat(withoutNumbers(run(check).failure(1))).contains(withoutNumbers(shown));
 
         // and the next merge does not take the fix back
         commit("production/shop.properties", "shop.discount-percent=10\nshop.gift-wrap=true\n");
-        String apply = "sh import.sh \"$PRODUCTION\" production/shop.properties";
-        assertThat(run(apply).failure()).contains("Changed by others");
-        run(apply + " drift=keep").success();
+        String apply = APPLY.formatted("production", "shop");
+        assertThat(run(apply).failure(1)).contains("Changed by others");
+        run(apply + " --drift keep").success();
         assertThat(values(PRODUCTION)).isEqualTo(Map.of("shop.discount-percent", "0", "shop.gift-wrap", "true"));
 
         // when the fix is copied to the file, then Git decides again
@@ -136,21 +133,21 @@ class GitPageIT {
     @Test
     void twoTeamsLeaveEachOtherAlone() throws Exception {
         commit("staging/seller.properties", "seller.name=Mugs\n");
-        assertThat(run("sh import.sh \"$STAGING\" staging/seller.properties").success()).contains("(after a restart)");
+        assertThat(run(APPLY.formatted("staging", "seller")).success()).contains("(after a restart)");
         apply().success();
         assertThat(values(STAGING)).isEqualTo(Map.of("seller.name", "Mugs", "shop.discount-percent", "10"));
 
         commit("staging/shop.properties", "shop.discount-percent=10\nseller.name=Cups\n");
-        assertThat(apply().failure()).contains("! seller.name is not below the prefix shop.");
+        assertThat(apply().failure(1)).contains("! seller.name is not below the prefix shop.");
     }
 
     @Test
     void aTypoFailsThePipeline() throws Exception {
         commit("staging/shop.properties", "shop.discount-precent=15\n");
-        assertThat(apply().failure()).contains("Did you mean shop.discount-percent?");
+        assertThat(apply().failure(1)).contains("Did you mean shop.discount-percent?");
 
         // and so does one in the name of the file
-        run("sh import.sh \"$STAGING\" stagign/shop.properties").failure();
+        assertThat(run(APPLY.formatted("staging", "shpo")).failure(2)).contains("no such file");
         assertThat(values(STAGING)).isEqualTo(Map.of("shop.discount-percent", "10"));
     }
 
@@ -165,17 +162,17 @@ class GitPageIT {
     }
 
     @Test
-    void aCopyOfTheStoreHasNoLogLevelsAndAFailedExportChangesNothing() throws Exception {
-        Api.write(STAGING, "quarkus.log.category.acme.level", "DEBUG");
-        String copy = block("Promote from staging to production", "shell", 1);
-        run(copy).success();
-        assertThat(values(PRODUCTION)).isEqualTo(Map.of("shop.discount-percent", "10"));
+    void aTruncatedFileFailsAndAnUncommittedOneIsMarked() throws Exception {
+        // given more than five properties, which were applied before their commit
+        Files.writeString(repository.resolve("staging/shop.properties"), "shop.discount-percent=10\n"
+                + IntStream.range(0, 6).mapToObj(it -> "shop.spare" + it + "=1\n").collect(Collectors.joining()));
+        run(APPLY.formatted("staging", "shop") + " --unused accept").success();
+        assertThat(run("raft-config history --store staging --limit 1 --json").success()).contains("-dirty (7 properties)");
 
-        // when the export fails, then nothing is imported, also if curl passes the error on
-        String failing = copy.replace("/export", "/export?revision=999999");
-        assertThat(run(failing).failure()).contains("body is empty");
-        assertThat(run(failing.replace("--fail ", "")).failure()).contains("error response");
-        assertThat(values(PRODUCTION)).isEqualTo(Map.of("shop.discount-percent", "10"));
+        // when the file loses them, then they stay
+        run("git checkout -q staging").success();
+        assertThat(apply().failure(1)).contains("! --max-removals is 5");
+        assertThat(values(STAGING)).hasSize(7);
     }
 
     /** With a function in place of {@code gh}, which prints what it would send. */
@@ -183,20 +180,21 @@ class GitPageIT {
     void theStepsOfTheWorkflowFailAndCommentOnARejectedFile() throws Exception {
         List<String> steps = Pattern.compile("(?m)^ {8}run: (.+)$").matcher(block("A workflow for GitHub Actions", "yaml", 0))
                 .results().map(it -> it.group(1)).toList();
-        String job = "set -o pipefail; API=$STAGING FILE=staging/shop.properties PARAMETERS=dryRun=true NUMBER=7; gh() { cat; }; ";
+        String job = "set -o pipefail; export RAFT_CONFIG_STORE=staging; FILE=staging/shop.properties NUMBER=7; gh() { cat; }; ";
+        Files.createSymbolicLink(repository.resolve("bin"), Path.of(ThreeReplicas.required("cluster.cli")));
         commit("staging/shop.properties", "shop.discount-percent=many\n");
 
-        run("bash", job + steps.get(0)).failure();
+        run(job + steps.get(0)).failure(1);
 
-        assertThat(run("bash", job + steps.get(1)).success()).startsWith("staging/shop.properties\n~~~diff\n")
+        assertThat(run(job + steps.get(1)).success()).startsWith("staging/shop.properties\n~~~diff\n")
                 .contains("! shop.discount-percent ").endsWith("\n~~~\n");
 
         // and the nightly run fails until the cluster has the file
         commit("staging/shop.properties", "shop.discount-percent=11\n");
-        run("bash", job + steps.get(0)).success();
-        run("bash", steps.get(2)).failure();
-        apply().success();
-        run("bash", job + steps.get(0) + " && " + steps.get(2)).success();
+        run(job + steps.get(0)).success();
+        run(job + "NIGHTLY=yes; " + steps.get(0)).failure(6);
+        run(job + steps.get(2)).success();
+        run(job + "NIGHTLY=yes; " + steps.get(0)).success();
     }
 
     private Run apply() throws Exception {
@@ -207,7 +205,7 @@ class GitPageIT {
     private Run promote() throws Exception {
         Run check = run(block("Promote from staging to production", "shell", 0));
         assertThat(values(PRODUCTION)).isEmpty();
-        run("git add production && git commit -q -m Promote && sh import.sh \"$PRODUCTION\" production/shop.properties")
+        run("git add production && git commit -q -m Promote && " + APPLY.formatted("production", "shop"))
                 .success();
         return check;
     }
@@ -217,22 +215,8 @@ class GitPageIT {
         run("git add " + file + " && git commit -q -m Change").success();
     }
 
-    private Run run(String commands) throws Exception {
-        return run("sh", commands);
-    }
-
-    private Run run(String shell, String commands) throws Exception {
-        Path output = ThreeReplicas.directory(GitPageIT.class).resolve("output.txt");
-        ProcessBuilder builder = new ProcessBuilder(shell, "-ec", commands).directory(repository.toFile())
-                .redirectErrorStream(true).redirectOutput(output.toFile());
-        // The settings of the user and of a surrounding repository must not apply.
-        builder.environment().keySet().removeIf(it -> it.startsWith("GIT_") || it.equals("XDG_CONFIG_HOME"));
-        builder.environment().putAll(Map.of("HOME", repository.toString(), "GIT_CONFIG_NOSYSTEM", "1", "no_proxy", "*",
-                "STAGING", STAGING.uri() + API, "PRODUCTION", PRODUCTION.uri() + API, "LOGIN", "pipeline:password",
-                "GIT_AUTHOR_NAME", "Ann", "GIT_COMMITTER_NAME", "Ann", "EMAIL", "ann@example.com"));
-        Process process = Orphans.watch(builder.start());
-        assertThat(process.waitFor(1, TimeUnit.MINUTES)).as(commands).isTrue();
-        return new Run(process.exitValue(), Files.readString(output));
+    private Run run(String commands) {
+        return shell.run(commands);
     }
 
     /** @param index among the blocks in this language after the heading */

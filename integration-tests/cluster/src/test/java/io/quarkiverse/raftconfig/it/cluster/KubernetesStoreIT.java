@@ -23,6 +23,7 @@ class KubernetesStoreIT {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final List<String> ACCESS = StorePage.blocks("Reach its API");
     private static final List<String> CHANGES = StorePage.blocks("Change a value");
+    private static final String TOKENS = "raft-config token list --app orders --json";
 
     private static Kubernetes kubernetes;
     /** What the reader of the page needs of the repository. */
@@ -36,6 +37,7 @@ class KubernetesStoreIT {
         Cluster.delete(clone);
         Files.createDirectories(clone.resolve("k8s"));
         Files.createSymbolicLink(clone.resolve("store"), StorePage.ROOT.resolve("store"));
+        Files.createSymbolicLink(clone.resolve("cli"), StorePage.ROOT.resolve("cli"));
         kubernetes.run("cp", "-r", Manifests.DIRECTORY.resolve("store").toString(), clone.resolve("k8s").toString());
         edit("registry.example.com/raft-config", "docker.io/library/raft-config");
         shell(StorePage.blocks("Deploy the store").get(1));
@@ -57,12 +59,14 @@ class KubernetesStoreIT {
         try (ServiceReads billing = reads("shop", "billing")) {
             try (ServiceReads orders = reads("shop", "orders")) {
                 // when the address of one is tried, then it is stored
+                awaitChecks();
                 assertThat(asAdmin(CHANGES.get(0).replace("https://bank.example.com", "http://localhost:8080/banks/new")))
-                        .contains("\"revision\"", "HTTP requests");
+                        .contains("Revision ", "HTTP requests");
 
                 // when it gets a schedule that it can't use, then it rejects that
                 awaitChecks();
-                assertThat(asAdmin(CHANGES.get(1))).contains("\"status\":422", "sync.every");
+                assertThat(asAdmin(CHANGES.get(1).strip() + " || echo exit code $?")).contains("exit code 1", "Rejected",
+                        "sync.every");
 
                 // when the store is updated, then the service has noticed nothing but its new address
                 edit("newTag: \"1\"", "newTag: \"2\"");
@@ -142,36 +146,37 @@ class KubernetesStoreIT {
             // when that of one is replaced, and withdrawn
             assertThat(idOfNewestToken(asAdmin(move))).isNotEqualTo(old);
             await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> JsonPath
-                    .from(asAdmin("api applications/orders/tokens"))
+                    .from(asAdmin(TOKENS))
                     .getInt("tokens.find { it.id == '" + old + "' }.instances") == 0);
             assertThat(asAdmin(StorePage.blocks("Replace a token").get(1).replace("3fa9c1d2e07b55aa", old)))
-                    .contains("\"revision\"");
+                    .contains("is withdrawn");
 
             // when the shared token is turned off
             shell(StorePage.blocks("Move from the shared token").get(0).replace("shop", "warehouse"));
             shell(StorePage.blocks("Update the store").get(0));
 
             // then both still get changes, and no request has failed
-            asAdmin("put %25billing.quarkus.rest-client.bank.url http://localhost:8080/banks/new");
+            asAdmin("raft-config set quarkus.rest-client.bank.url http://localhost:8080/banks/new --app billing --force");
             await().atMost(PATIENCE).until(() -> billing.answers().containsKey("new"));
             await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1))
-                    .until(() -> asAdmin("api applications/orders/tokens").contains("\"inUse\":true"));
+                    .until(() -> asAdmin(TOKENS).contains("\"inUse\":true"));
             System.out.println("orders: " + orders.answers() + ", billing: " + billing.answers());
             assertThat(orders.answers().keySet()).isSubsetOf("old", "new");
             assertThat(billing.answers()).containsOnlyKeys("old", "new");
         } finally {
-            asAdmin("api properties/%25billing.quarkus.rest-client.bank.url -X DELETE");
+            asAdmin("raft-config unset quarkus.rest-client.bank.url --app billing --force || true");
             shell("kubectl delete namespace warehouse");
         }
     }
 
     private static String idOfNewestToken(String output) {
-        return JsonPath.from(output.substring(output.indexOf('{'))).getString("tokens[-1].id");
+        return output.strip().replaceFirst("(?s).*\n(\\w+) .*", "$1");
     }
 
     private static void awaitSharedToken(int instances) {
         await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1))
-                .until(() -> JsonPath.from(asAdmin("api applications")).getInt("sharedToken") == instances);
+                .until(() -> JsonPath.from(asAdmin("raft-config status --json || true"))
+                        .getInt("running.sharedToken") == instances);
     }
 
     /** Without a pause before its stop, any pod loses requests during an update. */
@@ -199,7 +204,7 @@ class KubernetesStoreIT {
     /** On a busy machine, a new pod needs more than the second that a check may take, and is then not asked for a while. */
     private static void awaitChecks() {
         await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).during(Duration.ofSeconds(5))
-                .until(() -> asAdmin("put '%25orders.sync.every?dryRun=true' never").contains("violations"));
+                .until(() -> asAdmin("raft-config set sync.every never --app orders --dry-run || true").contains("Rejected"));
     }
 
     private static ServiceReads reads(String namespace, String service) {

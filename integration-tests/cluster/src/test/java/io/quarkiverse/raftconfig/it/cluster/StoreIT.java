@@ -12,15 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.it.Ports;
-import io.restassured.RestAssured;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.specification.RequestSpecification;
@@ -176,48 +173,6 @@ class StoreIT {
             assertThat(store.log()).content().contains("admin: create the token " + token.getString("id"),
                     "admin: withdraw the token " + token.getString("id")).doesNotContain(token.getString("token"));
             assertThat(orders.log()).content().contains("The node can't start").doesNotContain(token.getString("token"));
-        }
-    }
-
-    @Test
-    void oneCommandStartsItAndPrintsWhatAServiceNeeds() throws IOException {
-        // given what the command has printed
-        List<Integer> ports = Ports.free(2);
-        Path output = directory.resolve("output.txt");
-        ProcessBuilder command = new ProcessBuilder(StorePage.ROOT.resolve("store/run").toString(), "--no-build", "--port",
-                ports.get(0).toString(), "--followers-port", ports.get(1).toString(), "--directory",
-                directory.resolve("local").toString());
-        command.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        LongLimits.passTo(command);
-        Process run = Orphans.watch(command.redirectErrorStream(true).redirectOutput(output.toFile()).start());
-        try (Replica service = process("service", ThreeReplicas.app())) {
-            await().atMost(Cluster.START_TIMEOUT)
-                    .until(() -> !run.isAlive() || Files.readString(output).contains("Listening on"));
-            String printed = Files.readString(output);
-            String address = "http://127.0.0.1:" + ports.get(0);
-            assertThat(printed).contains(address + "/raft-config/", "Listening on: " + address)
-                    .doesNotContain("CLUSTER OF ONE");
-
-            // when a service starts with these variables, and a value is written with that password
-            for (MatchResult export : Pattern.compile("(?m)^export (QUARKUS_\\w+)=.*").matcher(printed).results().toList()) {
-                Process shell = new ProcessBuilder("sh", "-c", export.group() + "; printenv " + export.group(1)).start();
-                service.set(export.group(1), new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
-            }
-            start(service);
-            String password = printed.replaceFirst("(?s).*Password: (\\w+).*", "$1");
-            assertThat(put(RestAssured.given().baseUri(address).auth().preemptive().basic("admin", password),
-                    "%orders.shop.banner", "Hello"))
-                    .isEqualTo(201);
-
-            // then the service uses it
-            await().atMost(Cluster.START_TIMEOUT)
-                    .untilAsserted(() -> assertThat(Api.injectedBanner(service)).isEqualTo("Hello"));
-
-            // and the new store has a key for secrets
-            assertThat(RestAssured.given().baseUri(address).auth().preemptive().basic("admin", password)
-                    .get("/raft-config/v1/status").jsonPath().getString("secrets.key")).isNotNull();
-        } finally {
-            run.destroyForcibly().onExit().join();
         }
     }
 

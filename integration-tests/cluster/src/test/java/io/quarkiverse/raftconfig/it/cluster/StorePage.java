@@ -17,8 +17,13 @@ final class StorePage {
 
     /** The blocks of code from this heading on. */
     static List<String> blocks(String heading) {
+        return blocks("store.md", heading);
+    }
+
+    /** The same in another page. */
+    static List<String> blocks(String file, String heading) {
         try {
-            String page = Files.readString(ROOT.resolve("docs/store.md"));
+            String page = Files.readString(ROOT.resolve("docs").resolve(file));
             return BLOCK.matcher(page.substring(page.indexOf("# " + heading + "\n"))).results().map(it -> it.group(1)).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
