@@ -1,12 +1,15 @@
 package io.quarkiverse.raftconfig.cli;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.zip.CRC32C;
 
+import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Failure;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
@@ -33,12 +36,27 @@ final class BackupCommand implements Runnable {
         session.requireWholeStore();
         Response backup = session.store().send(Request.get("backup").with("consistency", isLocal ? "local" : null)
                 .header("Accept", "application/octet-stream"));
+        if (!isIntact(backup.body())) {
+            throw new Failure(ExitCode.NOT_REACHABLE,
+                    "The backup was not saved, because its checksum does not match. Try again, and check any proxy.");
+        }
         try {
             save(backup.body());
         } catch (IOException e) {
             throw Failure.ofFile("write", file, e);
         }
         session.showSaved(backup, file);
+    }
+
+    /** Every version of the format ends with its checksum. A proxy may cut a response without an error. */
+    private static boolean isIntact(byte[] backup) {
+        int end = backup.length - Integer.BYTES;
+        if (end <= 0) {
+            return false;
+        }
+        CRC32C checksum = new CRC32C();
+        checksum.update(backup, 0, end);
+        return ByteBuffer.wrap(backup).getInt(end) == (int) checksum.getValue();
     }
 
     private void save(byte[] content) throws IOException {

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.cli;
 
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,13 +17,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Turns everything that can go wrong in a run into a message and an exit code. */
 record Errors(Session session) implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
-    private static final char REPLACEMENT = 0xFFFD;
-
     @Override
     public int execute(ParseResult parsed) {
-        // Java has replaced the bytes that it can't decode, and the store would get a damaged value.
-        if (parsed.originalArgs().stream().anyMatch(it -> it.indexOf(REPLACEMENT) >= 0)) {
-            return report(Failure.usage("An argument has characters that the locale lacks. Set LC_ALL=C.UTF-8."));
+        try {
+            Failure.throwIfUndecoded("An argument", String.join(" ", parsed.originalArgs()));
+        } catch (Failure failure) {
+            return report(failure);
         }
         return new CommandLine.RunLast().execute(parsed);
     }
@@ -56,6 +56,8 @@ record Errors(Session session) implements IExecutionStrategy, IParameterExceptio
     public int handleExecutionException(Exception error, CommandLine line, ParseResult parsed) {
         if (error instanceof Failure failure) {
             return report(failure);
+        } else if (error instanceof InvalidPathException) {
+            return report(Failure.usage("The path of a file has invalid characters. Correct it, or set LC_ALL=C.UTF-8."));
         }
         error.printStackTrace(session.terminal().err());
         return ExitCode.BUG.number();

@@ -54,9 +54,7 @@ final class ExportCommand implements Runnable {
                 .with("format", format).header("Accept", type + ", */*;q=0.5"));
         if (file == null) {
             session.terminal().printDocument(new String(export.body(), StandardCharsets.UTF_8));
-            if (session.terminal().isClosed()) {
-                throw Failure.usage("The export is incomplete, because standard output is closed or its disk is full.");
-            }
+            session.requirePrinted();
             return;
         }
         try {

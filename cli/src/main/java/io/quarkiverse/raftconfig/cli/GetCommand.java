@@ -31,5 +31,6 @@ final class GetCommand implements Runnable {
         } else {
             session.terminal().printDocument(property.text("value") + "\n");
         }
+        session.requirePrinted();
     }
 }

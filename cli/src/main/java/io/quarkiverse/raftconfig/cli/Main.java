@@ -47,6 +47,8 @@ public final class Main {
         }
         line.getCommandSpec().usageMessage().exitCodeListHeading("%nExit codes:%n").exitCodeList(exitCodes);
         Errors errors = new Errors(session);
+        // Otherwise the value -hello would be the option -h, and the command would succeed without a write.
+        line.setPosixClusteredShortOptionsAllowed(false);
         // A value may begin with @, so that is not the name of a file with arguments.
         return line.setExpandAtFiles(false).setOut(terminal.out()).setErr(terminal.err()).setUsageHelpWidth(100)
                 .setExecutionStrategy(errors).setParameterExceptionHandler(errors).setExecutionExceptionHandler(errors)

@@ -141,8 +141,17 @@ final class Session {
     }
 
     void showSaved(Response download, Path file) {
-        show(Json.EMPTY.with("revision", Long.valueOf(download.revision())).with("file", file.toString()),
-                () -> List.of("Saved revision " + download.revision() + " to " + file + "."));
+        // A proxy may have removed the ETag.
+        Long revision = download.revision().matches("\\d+") ? Long.valueOf(download.revision()) : null;
+        show(Json.EMPTY.with("revision", revision).with("file", file.toString()),
+                () -> List.of("Saved" + (revision == null ? "" : " revision " + revision) + " to " + file + "."));
+    }
+
+    /** For output that a script would take for complete. */
+    void requirePrinted() {
+        if (terminal.isClosed()) {
+            throw Failure.usage("The output is incomplete, because standard output is closed or its disk is full.");
+        }
     }
 
     /** @throws Failure unless the user agrees */

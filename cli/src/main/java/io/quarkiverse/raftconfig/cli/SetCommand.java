@@ -65,9 +65,7 @@ final class SetCommand implements Runnable {
         Terminal terminal = session.terminal();
         byte[] bytes;
         try {
-            bytes = terminal.keyboard().isStandardInput()
-                    ? terminal.keyboard().ask("Value (hidden): ", true).orElse("").getBytes(StandardCharsets.UTF_8)
-                    : terminal.in().readAllBytes();
+            bytes = terminal.keyboard().isStandardInput() ? typed() : terminal.in().readAllBytes();
         } catch (IOException e) {
             throw Failure.usage("Can't read standard input: " + e.getMessage() + ".");
         }
@@ -77,6 +75,12 @@ final class SetCommand implements Runnable {
             throw Failure.usage("Standard input is empty, so nothing was changed. For an empty value, pass '' as VALUE.");
         }
         return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private byte[] typed() {
+        String typed = session.terminal().keyboard().ask("Value (hidden): ", true).orElse("");
+        Failure.throwIfUndecoded("The value", typed);
+        return typed.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Empty if the property does not exist. */

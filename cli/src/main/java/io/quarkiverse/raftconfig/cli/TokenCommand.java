@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Failure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
@@ -29,6 +30,11 @@ final class TokenCommand {
         Json token = send(new Request("POST", "applications", application(), "tokens")
                 .body(Json.EMPTY.with("profiles", profiles).with("comment", comment)));
         session.show(token, () -> List.of(token.text("token")));
+        if (session.terminal().isClosed()) {
+            throw new Failure(ExitCode.OUTCOME_UNKNOWN,
+                    "The token was created but not printed, because standard output is closed or its disk is full.",
+                    "Run: raft-config token withdraw " + token.text("id") + " --app " + application());
+        }
         if (!token.list("sharedSecrets").isEmpty()) {
             session.terminal().note("This token also reads shared secrets: " + String.join(", ", token.texts("sharedSecrets")));
         }

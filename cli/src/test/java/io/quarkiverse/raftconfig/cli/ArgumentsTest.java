@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.cli;
 import static io.quarkiverse.raftconfig.cli.FakeStore.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -70,6 +71,7 @@ class ArgumentsTest {
             set x two canary                      | Too many arguments
             set x 1 --password=canary             | Unknown option --password.
             set x 1 -pcanary                      | Unknown option.
+            set x -hcanary                        | Put -- before a value
             set x can\uFFFDary                    | LC_ALL=C.UTF-8
             histroy                               | Did you mean history?
             unset ..                              | is not a valid name
@@ -99,5 +101,19 @@ class ArgumentsTest {
             assertThat(user.run(command, "--help").success()).startsWith("Usage: raft-config " + command).contains("--app");
             assertThat(completion).contains("_picocli_raft-config_" + command);
         });
+    }
+
+    @Test
+    void rejectsATypedValueThatTheLocaleHasDamaged() {
+        user.typed.add("can\uFFFDary");
+
+        assertThat(user.run("set", "x", "--secret").failure(2)).contains("LC_ALL=C.UTF-8");
+        assertThat(store.requests()).isEmpty();
+    }
+
+    @Test
+    void theExecutableLeavesArgumentsSuchAsXmxToTheCommand() {
+        assertThat(Path.of("src/main/resources/META-INF/native-image/io.quarkiverse.raftconfig/quarkus-raft-config-cli",
+                "native-image.properties")).content().contains("-H:-ParseRuntimeOptions");
     }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HexFormat;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -149,5 +150,40 @@ class FailoverTest {
         b.answer(FakeStore.of(404, "text/html", "Not found"));
 
         assertThat(user.run("get", "x").failure(3)).contains("no HTTP API at this path");
+    }
+
+    @Test
+    void aWriteMayHaveBeenMadeIfAProxyRemovesTheHeadersOfTheStore() {
+        a.answer(exchange -> {
+            exchange.getResponseHeaders().clear();
+            json("{'token':'t'}").send(exchange);
+        });
+        b.answer(json("{'token':'t'}"));
+
+        assertThat(user.run("token", "create", "--app", "orders").failure(4)).contains("Raft-Config-Node");
+        assertThat(b.requests()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "RAFTCFBK, and only a part of the rest", "" })
+    void doesNotSaveABackupWithAWrongChecksum(String body, @TempDir Path directory) {
+        a.answer(FakeStore.of(200, "application/octet-stream", body));
+
+        assertThat(user.run("backup", directory.resolve("file").toString()).failure(3)).contains("checksum");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void savesABackupAlsoIfAProxyRemovesItsRevision(@TempDir Path directory) {
+        // The digits 1 to 9, and their CRC-32C.
+        byte[] backup = HexFormat.of().parseHex("313233343536373839e3069283");
+        a.answer(exchange -> {
+            exchange.sendResponseHeaders(200, backup.length);
+            exchange.getResponseBody().write(backup);
+        });
+        Path file = directory.resolve("file");
+
+        assertThat(user.run("backup", file.toString()).success()).isEqualTo("Saved to " + file + ".\n");
+        assertThat(file).hasBinaryContent(backup);
     }
 }

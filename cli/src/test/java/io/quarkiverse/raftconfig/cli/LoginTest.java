@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.Map;
 
@@ -100,6 +101,27 @@ class LoginTest {
 
         Files.writeString(file, "eu-west.password=canary");
         assertThat(user.run("get", "x").failure(2)).contains("Put a password into the variable").doesNotContain("canary");
+        assertThat(store.requests()).isEmpty();
+    }
+
+    @Test
+    void readsAFileAsEditorsSaveIt() throws IOException {
+        Files.writeString(file, "\uFEFFdefault=a \r\na.url=" + store.url() + "\r\na.user=\r\na.ca-file=\r\n");
+        Files.writeString(file, "# Jörg", StandardCharsets.ISO_8859_1, StandardOpenOption.APPEND);
+        user.variables.putAll(Map.of("RAFT_CONFIG_USER", "ben", "RAFT_CONFIG_PASSWORD", "p"));
+
+        user.run("get", "x").success();
+
+        assertThat(store.requests().get(0).header("Authorization")).isEqualTo(basic("ben:p"));
+    }
+
+    @Test
+    void namesTheLocaleIfItHasDamagedAPasswordOrAPath() {
+        user.variables.put("RAFT_CONFIG_PASSWORD", "can\uFFFDary");
+        assertThat(user.run("get", "x").failure(2)).contains("LC_ALL=C.UTF-8");
+
+        user.variables.put("RAFT_CONFIG_STORES", "invalid in every locale: \0");
+        assertThat(user.run("get", "x").failure(2)).contains("LC_ALL=C.UTF-8");
         assertThat(store.requests()).isEmpty();
     }
 }

@@ -100,4 +100,31 @@ class OutputTest {
 
         assertThat(file).hasContent("x=1");
     }
+
+    @Test
+    void jsonHasNoCommandForARunner() {
+        store.answer(with("P"));
+
+        assertThat(user.run("get", "x", "--json").success()).contains("#\\u0023[error]");
+    }
+
+    @Test
+    void failsIfAValueOrANewTokenCannotBePrinted() {
+        store.answer(json("{'value':'1','id':'3fa9','token':'canary'}"));
+        user.readsUntil = "";
+
+        assertThat(user.run("get", "x").failure(2)).contains("standard output is closed");
+        assertThat(user.run("token", "create", "--app", "orders").failure(4)).contains("token withdraw 3fa9 --app orders")
+                .doesNotContain("canary");
+    }
+
+    @Test
+    void showsWhereLongValuesDiffer() {
+        String same = "😀".repeat(300);
+        store.answer(json("{'changes':[{'name':'x','type':'UPDATE','old':'" + same + "😁','value':'" + same + "😂'}]}"));
+        String shown = "...\"" + "😀".repeat(40);
+
+        assertThat(user.run("rollback", "1", "--dry-run").success())
+                .contains("~ x: " + shown + "😁\" -> " + shown + "😂\"\n");
+    }
 }

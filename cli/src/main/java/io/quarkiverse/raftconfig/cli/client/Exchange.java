@@ -116,6 +116,10 @@ record Exchange(Duration timeout, @Nullable SSLSocketFactory tls) {
         } else if (status / 100 == 3) {
             throw new NotDelivered("it redirects to another address. Check the URL and the credentials");
         } else if (status < 300 && connection.getHeaderField("Raft-Config-Node") == null) {
+            if (request.changesStore() && !type.startsWith("text/html")) {
+                // A proxy may have removed the header from the response of a store.
+                throw new IOException("the response lacks the header Raft-Config-Node. Check the URL, and any proxy");
+            }
             throw new NotDelivered("the response is not from a store. Check the URL");
         }
         Response response = Response.of(status, Objects.requireNonNullElse(connection.getHeaderField("ETag"), ""), type,

@@ -10,6 +10,8 @@ import java.util.List;
 
 /** Ends a command, with a message for the user and an exit code. */
 public final class Failure extends RuntimeException {
+    private static final char REPLACEMENT = 0xFFFD;
+
     private final ExitCode exitCode;
     private final List<String> lines;
     private final Json problem;
@@ -28,6 +30,17 @@ public final class Failure extends RuntimeException {
 
     public static Failure usage(String... lines) {
         return new Failure(ExitCode.USAGE, lines);
+    }
+
+    /**
+     * Rejects text in which Java has replaced bytes that it can't decode.
+     *
+     * @param what such as {@code An argument}
+     */
+    public static void throwIfUndecoded(String what, String text) {
+        if (text.indexOf(REPLACEMENT) >= 0) {
+            throw usage(what + " has characters that the locale lacks. Set LC_ALL=C.UTF-8.");
+        }
     }
 
     /** @param action such as {@code read} */

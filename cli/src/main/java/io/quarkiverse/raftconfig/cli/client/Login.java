@@ -55,6 +55,7 @@ final class Login {
     }
 
     private static String basic(String user, String password) {
+        Failure.throwIfUndecoded("The user or the password", user + password);
         return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 

@@ -1,9 +1,10 @@
 package io.quarkiverse.raftconfig.cli.client;
 
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ public final class StoreSettings {
         this.environment = environment;
         String given = store != null ? store : variable("STORE").orElse(null);
         this.file = given != null && given.contains("://") ? new Properties() : read(path());
-        String chosen = given != null ? given : file.getProperty("default");
+        String chosen = given != null ? given : entry("default").orElse(null);
         if (chosen == null) {
             throw Failure.usage(
                     "No store is selected. Add --store with a name or a URL, such as --store http://localhost:8080,",
@@ -72,9 +73,11 @@ public final class StoreSettings {
 
     /** Ignores the variables for all stores. */
     Optional<String> own(String key) {
-        return name == null ? Optional.empty()
-                : variable(name + "_" + key)
-                        .or(() -> Optional.ofNullable(file.getProperty(name + "." + key)).map(String::strip));
+        return name == null ? Optional.empty() : variable(name + "_" + key).or(() -> entry(name + "." + key));
+    }
+
+    private Optional<String> entry(String key) {
+        return Optional.ofNullable(file.getProperty(key)).map(String::strip).filter(it -> !it.isEmpty());
     }
 
     /** The variable that sets {@code key} for this store. */
@@ -102,8 +105,10 @@ public final class StoreSettings {
 
     private static Properties read(Path path) {
         Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(path)) {
-            properties.load(reader);
+        try {
+            // An editor may add a byte order mark, or save a comment in another encoding.
+            String text = new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
+            properties.load(new StringReader(text.replaceFirst("^\uFEFF", "")));
         } catch (NoSuchFileException e) {
             return properties;
         } catch (IOException e) {

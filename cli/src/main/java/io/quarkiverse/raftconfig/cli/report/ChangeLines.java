@@ -19,12 +19,10 @@ public final class ChangeLines {
     private static String difference(Json change) {
         String name = change.text("name");
         String value = Values.quoted(change, "value");
-        String old = Values.quoted(change, "old");
         return switch (change.text("type")) {
             case "NEW" -> "+ " + name + ": " + value;
-            case "REMOVE" -> "- " + name + ": " + old;
-            case "UPDATE" -> "~ " + name + ": " + old + " -> " + value
-                    + (old.equals(value) && value.endsWith("...") ? " differs after this" : "");
+            case "REMOVE" -> "- " + name + ": " + Values.quoted(change, "old");
+            case "UPDATE" -> "~ " + name + ": " + Values.oldAndNew(change);
             default -> change.has("removed") ? "- " + name
                     : (change.text("version").equals("1") ? "+ " : "~ ") + name + ": " + value;
         };

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.cli.report;
 
+import java.util.Arrays;
+
 import io.quarkiverse.raftconfig.cli.client.Json;
 
 /** Shows values and times in one line. */
@@ -7,6 +9,8 @@ public final class Values {
     private static final String SECRET = "(secret)";
     private static final int IN_REPORTS_MAX = 200;
     private static final int IN_TABLES_MAX = 60;
+    /** The characters that are shown before a difference. */
+    private static final int CONTEXT = 40;
 
     private Values() {
     }
@@ -20,6 +24,18 @@ public final class Values {
         String shown = start(text, IN_REPORTS_MAX);
         return '"' + shown.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n")
                 + (shown.equals(text) ? "\"" : "\"...");
+    }
+
+    /** Leaves out the start of long values, such as feature flags, if it would hide their first difference. */
+    static String oldAndNew(Json change) {
+        String old = change.text("old");
+        String value = change.text("value");
+        int same = Arrays.mismatch(old.codePoints().toArray(), value.codePoints().toArray());
+        if (change.has("masked") || same < IN_REPORTS_MAX - CONTEXT) {
+            return quoted(change, "old") + " -> " + quoted(change, "value");
+        }
+        int from = old.offsetByCodePoints(0, same - CONTEXT);
+        return "..." + quoted(old.substring(from)) + " -> ..." + quoted(value.substring(from));
     }
 
     /** The value of a property or change, for a table. */

@@ -16,7 +16,7 @@ final class Escapes {
 
     /** For JSON in one line, which keeps its meaning. */
     static String json(String text) {
-        return replace(text, Escapes::isInvisible, Escapes::unicode);
+        return replace(text, Escapes::isInvisible, Escapes::unicode).replace("##[", "#" + unicode('#') + "[");
     }
 
     /** For a value or a file. It keeps line feeds, tabs, and the invisible characters that scripts and emojis need. */
