@@ -103,6 +103,7 @@ spec:
                   name: shop-peers
                   key: previous-secret
                   optional: true
+            # On the volume, or a restart loses the vote.
             - name: QUARKUS_RAFT_CONFIG_DATA_DIR
               value: /var/lib/raft-config/node
             # A pod is ready when it has joined and has the current values. It stays ready while the cluster has no majority.
@@ -123,6 +124,7 @@ spec:
             preStop:
               exec:
                 command: ["sleep", "5"]
+          # Waits longer than startup.timeout.
           startupProbe:
             httpGet:
               path: /q/health/started

@@ -40,21 +40,27 @@ public final class FlagChecks {
             return null;
         }
         boolean isNew = stored.get(name).isEmpty();
-        if (Flags.isValue(value)) {
-            String problem = validator.values().problemOfFlag(value);
-            return problem == null && isNew ? problemOfSecondName(name) : problem;
-        }
         // A new own value takes the place of the shared one.
-        String replaced = isNew ? Name.of(name).withoutProfile() : name;
-        String problem = holdsFlag(replaced) && !isRemoved.test(replaced) ? validator.values().problemOfFlag(value) : null;
-        return problem == null ? null
-                : problem + ". " + PropertyName.printable(replaced) + " holds a flag; to store something else, remove it first";
+        String replacedName = isNew ? Name.of(name).withoutProfile() : name;
+        String replaced = isRemoved.test(replacedName) ? null : storedFlag(replacedName);
+        if (!Flags.isValue(value)) {
+            String problem = replaced == null ? null : validator.values().problemOfFlag(value);
+            return problem == null ? null
+                    : problem + ". " + PropertyName.printable(replacedName)
+                            + " holds a flag; to store something else, remove it first";
+        } else if (replaced != null && !Flags.isBoolean(replaced) && !value.contains("{")) {
+            // Each evaluation would fail. The value may even be the name of a variant, such as "on" or "50%".
+            return "would become a boolean flag, but the variants of " + PropertyName.printable(replacedName)
+                    + " have another type. "
+                    + "To choose a variant, write its JSON with another defaultVariant, or use the console";
+        }
+        String problem = validator.values().problemOfFlag(value);
+        return problem == null && isNew ? problemOfSecondName(name) : problem;
     }
 
-    /** Also if the flag is encrypted. */
-    public boolean holdsFlag(String name) {
-        Property clear = stored.get(name).map(validator.encryption()::clear).orElse(null);
-        return clear != null && Flags.isValue(clear.value());
+    /** Decrypted; null if {@code name} holds no flag. */
+    public @Nullable String storedFlag(String name) {
+        return stored.get(name).map(validator.encryption()::clear).map(Property::value).filter(Flags::isValue).orElse(null);
     }
 
     /** Of two names that differ only by quotes, one would have no effect. */

@@ -62,7 +62,7 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
-/** With the setting {@code live}, beans and mappings follow changes though nothing in their code asks for that. */
+/** With the setting {@code live}, beans and mappings get new values though nothing in their code asks for that. */
 class UnchangedBeansTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClass(Incoming.class))

@@ -31,7 +31,7 @@ import io.smallrye.config.SmallRyeConfig;
 @Startup(Interceptor.Priority.PLATFORM_BEFORE)
 public class OpenFeatureBeans {
 
-    /** Among names that differ only by quotes, as among the values of one name. The last step only makes it definite. */
+    /** Of names that differ only by quotes, the higher ordinal wins, then one with a profile. The name breaks ties. */
     private static final BinaryOperator<ConfigValue> WINNER = BinaryOperator.maxBy(Comparator
             .comparingInt(ConfigValue::getConfigSourceOrdinal).thenComparing(value -> value.getProfile() != null)
             .thenComparing(ConfigValue::getName));

@@ -24,6 +24,8 @@ public final class Flags {
     private static final Pattern PERCENTAGE = Pattern.compile("(-?(?:\\d{1,9}(?:[.,]\\d{1,9})?|[.,]\\d{1,9}))\\h*%");
     private static final Pattern VARIANTS_WITHOUT_TEXT = Pattern
             .compile("\"variants\"\\s*:\\s*\\{(?:\\s*\"[^\"\\\\]*+\"\\s*:\\s*(?:true|false|[-+.\\deE]++)\\s*,?)++}");
+    private static final Pattern BOOLEAN_VARIANTS = Pattern
+            .compile("\"variants\"\\s*:\\s*\\{\\s*\"[^\"]*+\"\\s*:\\s*(?:true|false)");
 
     private Flags() {
     }
@@ -52,6 +54,11 @@ public final class Flags {
     /** Whether {@code value} is a flag whose variants are booleans or numbers. Other variants may be credentials. */
     public static boolean isValueWithoutText(String value) {
         return isValue(value) && (!value.contains("{") || VARIANTS_WITHOUT_TEXT.matcher(value).find());
+    }
+
+    /** Whether {@code flag} is a switch, a percentage, or has booleans as its variants. */
+    public static boolean isBoolean(String flag) {
+        return !flag.contains("{") || BOOLEAN_VARIANTS.matcher(flag).find();
     }
 
     /** Null if {@code value} is not a switch. */

@@ -323,9 +323,8 @@ public final class NameRules {
     }
 
     /**
-     * Whether this is a flag of booleans or numbers, which words such as "password" in its name don't make secret. A list of
-     * the operator
-     * does.
+     * Whether this is a flag of booleans or numbers. It is secret only if the operator has set {@code names.secret}, and that
+     * list has its name.
      *
      * @param value null or empty for none
      */

@@ -210,7 +210,7 @@ public final class Encryption {
      * All forms in which an earlier copy of {@code transaction} may have been stored: encrypted with each key of this node, by
      * each rule of what is secret, and in clear text.
      *
-     * @param marked the names that this node takes for secret in this write
+     * @param marked the names that this node treats as secret in this write
      */
     public List<Transaction> copies(Transaction transaction, Predicate<String> marked) {
         List<Transaction> copies = new ArrayList<>(List.of(transaction));

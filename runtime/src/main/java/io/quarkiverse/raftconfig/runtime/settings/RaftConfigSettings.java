@@ -273,7 +273,7 @@ public interface RaftConfigSettings {
         /**
          * Which nodes a certificate of `peer.tls-configuration-name` identifies. `node`: the node whose `node-id` is one of its
          * DNS names. `cluster`: every node, for a certificate that all nodes share; then any certificate of a trusted authority
-         * is accepted.
+         * is accepted, so that authority must issue no others.
          */
         @WithDefault("node")
         Identity identity();

@@ -166,7 +166,7 @@ class CommandLineIT {
     }
 
     @Test
-    void appliesAndExportsAFileOfFlagd() throws IOException {
+    void appliesAndExportsAFlagdFile() throws IOException {
         Files.writeString(HOME.resolve("flags.json"), """
                 {"flags": {"sale": {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "on"}}}""");
         String apply = "raft-config apply --app mail --unused accept --force --yes ";

@@ -155,7 +155,7 @@ class KubernetesIT {
         // when two volumes are lost, and the third is recovered by the pod of the documentation
         shop.stop();
         shop.deleteVolumes("shop-0", "shop-2");
-        String verify = Manifests.documentedPod(OPERATIONS).replace("shop:latest", "shop:2");
+        String verify = Manifests.documentedPod(OPERATIONS).replace("registry.example.com/shop:latest", "shop:2");
         assertThat(shop.runToEnd("shop-recover", verify)).contains("shop-1");
         String recover = verify.replaceAll("args: .*# then: (.*)", "args: $1");
         assertThat(recover).contains("--yes");

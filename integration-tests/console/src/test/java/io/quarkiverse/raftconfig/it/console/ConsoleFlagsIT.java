@@ -73,7 +73,7 @@ class ConsoleFlagsIT {
     }
 
     @Test
-    void importsAFileOfFlagdAndChoosesAVariant() {
+    void importsAFlagdFileAndChoosesAVariant() {
         // given
         Visitor alice = STORE.visitor("alice").open("");
         alice.choose("orders");

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusIntegrationTest;
 
-/** Each kind follows a change in the native executable too. Only {@code -Dnative} runs this. */
+/** Each kind gets a new value in the native executable too. Only {@code -Dnative} runs this. */
 @QuarkusIntegrationTest
 class PackagedIT {
 

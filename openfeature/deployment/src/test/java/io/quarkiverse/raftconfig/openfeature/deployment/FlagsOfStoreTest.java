@@ -78,6 +78,15 @@ class FlagsOfStoreTest {
     }
 
     @Test
+    void aSwitchReplacesOnlyABooleanFlag() {
+        send("format=flagd", YAML, FILE);
+        put("flags.staff", withEvaluator("true"));
+
+        assertThat(put("flags.cart.size", "on").then().statusCode(422).extract().asString()).contains("defaultVariant");
+        put("flags.staff", "off").then().statusCode(200);
+    }
+
+    @Test
     void oneWriteCannotStoreAFlagUnderTwoNames() {
         assertThat(send("mode=merge", "text/plain", "flags.a.b=true\nflags.\"a.b\"=false").asString())
                 .contains("is the same flag as");
@@ -95,7 +104,7 @@ class FlagsOfStoreTest {
 
     @ParameterizedTest
     @ValueSource(strings = { "api-token", "greeting" })
-    void aFileOfFlagdOverwritesNoOtherValue(String key) {
+    void aFlagdFileOverwritesNoOtherValue(String key) {
         put("flags." + key, "hello");
 
         assertThat(send("format=flagd", YAML, FILE.replace("cart.size", key)).asString())
@@ -132,7 +141,7 @@ class FlagsOfStoreTest {
     }
 
     @Test
-    void aFileOfFlagdBecomesOnePropertyForEachFlag() {
+    void aFlagdFileBecomesOnePropertyForEachFlag() {
         send("format=flagd&application=orders", YAML, FILE).then().statusCode(200);
 
         assertThat(properties()).containsOnlyKeys("%orders.flags.color", "%orders.flags.cart.size");
@@ -185,8 +194,8 @@ class FlagsOfStoreTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {error: not found} | is not a file of flagd
-            {flags: {}, evaluators: {}} | is not a file of flagd
+            {error: not found} | is not a flagd file
+            {flags: {}, evaluators: {}} | is not a flagd file
             {flags: {a: true}} | must have a state and variants
             {flags: [{state: ENABLED, variants: {a: 1}}]} | must have a different key
             {flags: {a: {state: ENABLED, variants: {a: 1, a: 2}}}} | has a key twice

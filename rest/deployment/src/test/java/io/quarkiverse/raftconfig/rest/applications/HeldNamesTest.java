@@ -50,7 +50,7 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.WithDefault;
 
-/** With {@code live=safe}, a name follows only if all its readers do, and the response names those that don't. */
+/** With {@code live=safe}, a name is live only if all its readers are, and the response names the others. */
 class HeldNamesTest {
     private static final String API = "/raft-config/v1/";
     private static final String START = Wiring.class.getName() + "#start() during the start";
@@ -141,7 +141,7 @@ class HeldNamesTest {
 
     @Test
     void aLambdaOfAProducerHoldsWhatItHasReadFromThenOn() {
-        // given a value that follows, because the producer has not run yet
+        // given a value that is live, because the producer has not run yet
         assertLive(put("scanner.host", "one"));
         assertThat(connection.host()).isEqualTo("one");
 

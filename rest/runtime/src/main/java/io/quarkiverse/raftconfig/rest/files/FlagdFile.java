@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
- * A file of flagd. Its flags share evaluators and metadata, but a stored flag depends on no other property (ADR 0106). So an
+ * A flagd file. Its flags share evaluators and metadata, but a stored flag depends on no other property (ADR 0106). So an
  * import copies them into each flag, and an export collects the evaluators again.
  */
 public final class FlagdFile {
@@ -58,7 +58,7 @@ public final class FlagdFile {
             return;
         }
         if (isOne) {
-            throw Problem.invalid("body", "is a file of flagd. Import it with format=flagd");
+            throw Problem.invalid("body", "is a flagd file. Import it with format=flagd");
         }
     }
 
@@ -76,7 +76,7 @@ public final class FlagdFile {
         if (!root.path("flags").isContainerNode()
                 || !root.propertyStream().allMatch(it -> FIELDS.contains(it.getKey()) || it.getKey().startsWith("x-"))) {
             throw Problem.invalid("body",
-                    "is not a file of flagd. It must have flags, and can have " + EVALUATORS + ", " + METADATA
+                    "is not a flagd file. It must have flags, and can have " + EVALUATORS + ", " + METADATA
                             + " and keys that begin with x-");
         }
         FileValues values = new FileValues(bytesMax);

@@ -60,7 +60,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         FlagChecks flags = new FlagChecks(validator, table,
                 name -> options.replaces() && options.covers(name) && !file.values().containsKey(name));
         Function<Change, @Nullable String> obstacle = it -> {
-            boolean replacesOther = options.isOfFlags() && !flags.holdsFlag(it.name())
+            boolean replacesOther = options.isOfFlags() && flags.storedFlag(it.name()) == null
                     && table.get(it.name()).filter(stored -> !stored.value().isEmpty()).isPresent();
             String ofFlag = replacesOther ? "has a value that is not a flag. Remove it first" : flags.problem(it);
             return ofFlag != null ? ofFlag : rejected.getOrDefault(it.name(), untried.apply(it));

@@ -84,7 +84,7 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
         return Name.isBelow(prefix, name);
     }
 
-    /** Whether {@code stored} may be removed if the file lacks it. A file of flagd has no lists, and no values but flags. */
+    /** Whether {@code stored} may be removed if the file lacks it. A flagd file has no lists, and no values but flags. */
     boolean mayRemove(Property stored) {
         return !isOfFlags || (replaces && Flags.isValue(stored.value()));
     }

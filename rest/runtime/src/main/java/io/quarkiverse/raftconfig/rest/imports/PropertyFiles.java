@@ -125,7 +125,7 @@ public final class PropertyFiles {
         }));
     }
 
-    /** The parameter {@code prefix}. A file of flagd has only flags. */
+    /** The parameter {@code prefix}. A flagd file has only flags. */
     static String prefix(Call call, boolean isOfFlags) {
         String prefix = call.prefix();
         if (!isOfFlags || prefix.startsWith(Flags.PREFIX)) {

@@ -24,7 +24,7 @@ const forget = (/** @type {any} */ event) => (event.target.value = '');
  * @typedef {object} Import
  * @property {File} file
  * @property {string} [format]
- * @property {boolean} [isOfFlags] whether it is a file of flagd
+ * @property {boolean} [isOfFlags] whether it is a flagd file
  * @property {string} [comment] why it is imported
  * @property {string} [prefix] of the names that it may change
  * @property {string} [profile] whose values it takes, in the file of one application

@@ -46,7 +46,7 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.helpers.test.AssertSubscriber;
 import io.vertx.core.http.HttpServerResponse;
 
-/** An unchanged REST client follows its address, timeouts and headers, and the resource that calls it follows its values. */
+/** An unchanged REST client gets a new address, timeouts and headers, and the resource that calls it gets new values. */
 @QuarkusTest
 @SuppressWarnings("NullAway.Init") // Quarkus sets the fields.
 class ClientsTest {
@@ -188,7 +188,7 @@ class ClientsTest {
         });
         write(prefix + "headers.X-Tenant", "us");
 
-        // then it has followed, and writes are still checked
+        // then it has the new value, and writes are still checked
         assertThat(webhooks.echo(server.address("hook"))).isEqualTo("/hook/echo us");
         assertThat(Api.get("status").json().path("stale")).isEmpty();
         Api.put(prefix + "url", "http://my_bank").expect(422);

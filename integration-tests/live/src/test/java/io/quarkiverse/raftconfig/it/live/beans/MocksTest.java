@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
 import io.quarkus.test.InjectMock;
 import io.quarkus.test.junit.QuarkusTest;
 
-/** A mock replaces a bean that follows changes, also across a change. */
+/** A mock replaces a live bean, also across a change. */
 @QuarkusTest
 @SuppressWarnings("NullAway.Init") // Quarkus sets the fields.
 class MocksTest {

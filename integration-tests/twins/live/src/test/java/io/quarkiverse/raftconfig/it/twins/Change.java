@@ -7,7 +7,7 @@ import java.util.List;
  * A property that the tests change, and what the response must say.
  *
  * @param values has {@code #} in place of a number that differs in each round
- * @param place a part of the name of the place that does not follow; empty if all follow
+ * @param place a part of the name of the place that is not live; empty if all are
  */
 record Change(String name, String values, Kind kind, String place) {
 
@@ -16,25 +16,25 @@ record Change(String name, String values, Kind kind, String place) {
 
     /** The answers to a new value. Beans that are created late exist from the second round on. */
     enum Kind {
-        FOLLOWS,
-        /** A bean lists the names, and nothing reads this one. The bean follows, but that is not known before. */
+        LIVE,
+        /** A bean lists the names, and nothing reads this one. The bean is live, but that is not known before. */
         LISTED,
         /** Its only reader stays. */
         KEPT,
-        /** One reader follows, and another one stays. */
+        /** One reader is live, and another one stays. */
         SHARED,
         /** As {@link #KEPT}, in a bean that is created late. With {@code all}, that gets the value of its creation. */
         KEPT_LATE,
         /** As {@link #SHARED}, with such a bean. */
         SHARED_LATE,
-        /** It follows until a bean that is created late copies it, in a way that the build does not see. */
+        /** It is live until a bean that is created late copies it, in a way that the build does not see. */
         COPIED_LATE,
         /** Not even a restart brings the stored value. */
         IGNORED;
 
         boolean isKept(boolean isSafe, boolean lateBeansExist) {
             return switch (this) {
-                case FOLLOWS, LISTED, IGNORED -> false;
+                case LIVE, LISTED, IGNORED -> false;
                 case KEPT, SHARED -> true;
                 case KEPT_LATE, SHARED_LATE -> isSafe || lateBeansExist;
                 case COPIED_LATE -> lateBeansExist;
@@ -43,7 +43,7 @@ record Change(String name, String values, Kind kind, String place) {
 
         String effect(boolean isSafe, boolean lateBeansExist) {
             return switch (this) {
-                case FOLLOWS -> "live";
+                case LIVE -> "live";
                 case LISTED, IGNORED -> "unused";
                 case KEPT, KEPT_LATE -> "restart";
                 case SHARED, SHARED_LATE, COPIED_LATE -> isSafe && isKept(isSafe, lateBeansExist) ? "restart" : "live";
@@ -53,17 +53,17 @@ record Change(String name, String values, Kind kind, String place) {
 
     static List<Change> all() {
         List<Change> changes = new ArrayList<>(List.of(
-                follows("hello.text", "text#"),
+                live("hello.text", "text#"),
                 // Clients
-                follows("patient.path", "text#"),
-                follows("anywhere.tenant", "text#"),
-                follows("filter.tenant", "text#"),
-                follows("per-request.path", "text#"),
-                follows("farewell.path", "text#"),
+                live("patient.path", "text#"),
+                live("anywhere.tenant", "text#"),
+                live("filter.tenant", "text#"),
+                live("per-request.path", "text#"),
+                live("farewell.path", "text#"),
                 new Change("stamp.text", "text#", Kind.IGNORED, "Stamp#text"),
                 // Jobs
-                follows("report.every", "#h"),
-                follows("paused.every", "#s"),
+                live("report.every", "#h"),
+                live("paused.every", "#s"),
                 // Owners
                 kept("dispatcher.name", "text#", "Dispatcher#name"),
                 kept("greeter.word", "text#", "PlainGreeter#word"),
@@ -71,10 +71,10 @@ record Change(String name, String values, Kind kind, String place) {
                 kept("tank.liters", "#", "Tank"),
                 kept("tickets.prefix", "text#", "Tickets#prefix"),
                 // Readers
-                follows("door.sign", "text#"),
+                live("door.sign", "text#"),
                 kept("excluded.text", "text#", "Excluded#text"),
-                follows("hours.opens", "#"),
-                follows("matcher.pattern", "text#"),
+                live("hours.opens", "#"),
+                live("matcher.pattern", "text#"),
                 shared("scan.deep", "true", "the start"),
                 shared("mail.host", "text#", "Producers"),
                 kept("label.text", "text#", "Producers#text"),
@@ -86,15 +86,15 @@ record Change(String name, String values, Kind kind, String place) {
                 new Change("legend.title", "text#", Kind.COPIED_LATE, "Atlas"),
                 new Change("compass.north", "text#", Kind.COPIED_LATE, "Atlas"),
                 // Caches
-                follows("rates.expiry", "#h"),
+                live("rates.expiry", "#h"),
                 kept("prices.currency", "text#", "Prices"),
                 shared("tax.percent", "#", "Totals"),
                 shared("shipping.cents", "#", "Totals"),
                 // ScopedBeans
-                follows("scoped.poller", "text#"),
+                live("scoped.poller", "text#"),
                 new Change("scoped.features.new", "text#", Kind.LISTED, ""),
-                follows("scoped.till", "text#"),
-                follows("scoped.connection", "text#")));
+                live("scoped.till", "text#"),
+                live("scoped.connection", "text#")));
         if (HAS_MESSAGING_AND_REDIS) {
             changes.add(kept("orders.warehouse", "text#", "Orders#warehouse"));
         }
@@ -111,8 +111,8 @@ record Change(String name, String values, Kind kind, String place) {
         return name.startsWith("scoped.");
     }
 
-    private static Change follows(String name, String values) {
-        return new Change(name, values, Kind.FOLLOWS, "");
+    private static Change live(String name, String values) {
+        return new Change(name, values, Kind.LIVE, "");
     }
 
     private static Change shared(String name, String values, String place) {

@@ -125,7 +125,7 @@ class TwinsIT {
             Map<String, String> expected = judge.behavior();
             compare("in round " + round + ", the behavior of " + safe, ofSafe, expected);
             // With all, a name that is kept may be changed by half.
-            Change.all().stream().filter(it -> it.kind() != Change.Kind.FOLLOWS).forEach(it -> {
+            Change.all().stream().filter(it -> it.kind() != Change.Kind.LIVE).forEach(it -> {
                 ofAll.remove(it.name());
                 expected.remove(it.name());
             });

@@ -97,7 +97,7 @@ class Caches implements Shapes {
         }
     }
 
-    /** It caches what it gets from a mapping and from a bean that follows. */
+    /** It caches what it gets from a mapping and from a live bean. */
     @ApplicationScoped
     static class Totals {
         @Inject

@@ -19,7 +19,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import io.quarkus.runtime.StartupEvent;
 import io.smallrye.config.ConfigMapping;
 
-/** Names with one reader, which follow, and names with a second reader that keeps its value. */
+/** Names with one reader, which are live, and names with a second reader that keeps its value. */
 @Singleton
 class Readers implements Shapes {
 
@@ -110,7 +110,7 @@ class Readers implements Shapes {
         }
     }
 
-    /** It could follow, but a setting leaves it out. */
+    /** It could be live, but a setting leaves it out. */
     @ApplicationScoped
     static class Excluded {
         @ConfigProperty(name = "excluded.text")
@@ -191,7 +191,7 @@ class Readers implements Shapes {
         }
     }
 
-    /** It follows, but shares its names with beans that stay. */
+    /** It is live, but shares its names with beans that stay. */
     @ApplicationScoped
     static class Quota {
         @ConfigProperty(name = "quota.limit")
