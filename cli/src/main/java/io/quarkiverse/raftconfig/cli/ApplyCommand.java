@@ -83,7 +83,7 @@ final class ApplyCommand implements Callable<Integer> {
     }
 
     private Request request(byte[] content, GitFile origin, boolean asDryRun) {
-        Request request = session.request("POST", "import").body(ExportCommand.mediaType(file), content).with("format", format)
+        Request request = session.request("POST", "import").body(Request.mediaType(file), content).with("format", format)
                 .with("profile", profile).with("unused", unused.equals("reject") ? unused : null)
                 .with("commit", origin.commit());
         return change.addTo(guards.addTo(request, origin.path()), asDryRun, session.terminal());

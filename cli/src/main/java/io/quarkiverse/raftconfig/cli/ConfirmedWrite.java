@@ -36,7 +36,7 @@ record ConfirmedWrite(Session session, Store store, @Nullable String prefix, Fun
     }
 
     /** Whether the response to a dry run has nothing to write. */
-    static boolean isEmpty(Json preview) {
+    private static boolean isEmpty(Json preview) {
         return Stream.of("changes", "plans", "confirmed").allMatch(it -> preview.list(it).isEmpty());
     }
 

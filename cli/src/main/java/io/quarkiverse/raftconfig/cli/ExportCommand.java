@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,18 +38,9 @@ final class ExportCommand implements Runnable {
         this.session = session;
     }
 
-    /** By the extension of the file. */
-    static String mediaType(Path file) {
-        String name = file.toString().toLowerCase(Locale.ROOT);
-        if (name.endsWith(".yaml") || name.endsWith(".yml")) {
-            return "application/yaml";
-        }
-        return name.endsWith(".json") ? "application/json" : "text/plain";
-    }
-
     @Override
     public void run() {
-        String type = file != null ? mediaType(file) : session.printsJson ? "application/json" : "text/plain";
+        String type = file != null ? Request.mediaType(file) : session.printsJson ? "application/json" : "text/plain";
         Response export = session.store().send(read.addTo(session.request("GET", "export")).with("prefix", prefix)
                 .with("format", format).header("Accept", type + ", */*;q=0.5"));
         if (file == null) {

@@ -23,7 +23,7 @@ final class GetCommand implements Runnable {
 
     @Override
     public void run() {
-        Json property = session.store().send(read.addTo(session.request("GET", "properties", name))).json();
+        Json property = property();
         if (session.printsJson) {
             session.terminal().printJson(property.toString());
         } else if (property.has("masked")) {
@@ -32,5 +32,16 @@ final class GetCommand implements Runnable {
             session.terminal().printDocument(property.text("value") + "\n");
         }
         session.requirePrinted();
+    }
+
+    private Json property() {
+        try {
+            return session.store().send(read.addTo(session.request("GET", "properties", name))).json();
+        } catch (Failure failure) {
+            if (failure.is("not-found") && session.application == null && !name.startsWith("%")) {
+                session.terminal().note("Without --app, this looks only for the shared property.");
+            }
+            throw failure;
+        }
     }
 }

@@ -47,7 +47,8 @@ final class HistoryCommand implements Runnable {
             for (Json revision : history.list("revisions")) {
                 List<String> changes = changes(revision, history);
                 table.add(revision.text("revision"), Values.time(revision.text("at")), revision.text("by"),
-                        changes.isEmpty() ? "" : changes.get(0), Values.cell(revision.text("comment")));
+                        changes.isEmpty() ? "(no property, perhaps a token)" : changes.get(0),
+                        Values.cell(revision.text("comment")));
                 changes.stream().skip(1).forEach(it -> table.add("", "", "", it));
             }
             return table.lines();

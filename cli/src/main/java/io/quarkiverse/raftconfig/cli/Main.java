@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.terminal.SystemKeyboard;
@@ -33,6 +34,10 @@ public final class Main {
 
     /** Returns the exit code. */
     static int run(Terminal terminal, Map<String, String> environment, String... arguments) {
+        if (arguments.length > 0 && arguments[0].equals("help")) {
+            return run(terminal, environment,
+                    Stream.concat(Stream.of(arguments).skip(1), Stream.of("--help")).toArray(String[]::new));
+        }
         Session session = new Session(terminal, environment);
         Map<String, Function<Session, Object>> commands = commands();
         if (arguments.length > 0 && commands.containsKey(arguments[0]) && !arguments[0].equals("completion")) {

@@ -23,7 +23,7 @@ final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         Json node = session.store().send(Request.get("status").withoutTimeout()).json();
         Json status = Json.EMPTY.with("node", node).with("members", members(node)).with("running", running(node));
-        session.show(status, () -> StatusReport.of(status));
+        session.show(status, () -> StatusReport.of(session.store().name(), status));
         return (node.has("leader") || StatusReport.isFollower(node) ? ExitCode.DONE : ExitCode.NOT_REACHABLE).number();
     }
 

@@ -78,7 +78,7 @@ class FailoverTest {
         a.answer(FakeStore.of(502, "text/html", "Bad gateway"));
         b.answer(problem(422, "refused"));
 
-        assertThat(user.run("set", "x", "1").failure(4)).contains("HTTP status 502", "rejected a repetition: It is refused");
+        assertThat(user.run("set", "x", "1").failure(4)).contains("HTTP status 502", "rejected the retry: It is refused");
     }
 
     @Test

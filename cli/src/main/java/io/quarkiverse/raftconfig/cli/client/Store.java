@@ -121,7 +121,7 @@ public final class Store {
         List<String> lines = lines("The outcome is unknown: the change may have been made. To check, run: "
                 + request.howToCheck(), reasons);
         if (!laterProblem.isMissing()) {
-            lines.add("The store has rejected a repetition: " + laterProblem.text("detail"));
+            lines.add("The store rejected the retry: " + laterProblem.text("detail"));
         }
         return new Failure(ExitCode.OUTCOME_UNKNOWN, lines, Json.MISSING);
     }

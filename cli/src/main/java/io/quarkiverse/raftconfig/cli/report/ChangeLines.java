@@ -38,7 +38,8 @@ public final class ChangeLines {
             notes.add("used by " + String.join(" and ", users));
         }
         if (change.has("shadowedBy")) {
-            notes.add("overridden by " + change.at("shadowedBy").text("source"));
+            Json winner = change.at("shadowedBy");
+            notes.add("overridden by " + winner.text(winner.text("source").equals("raft-config") ? "name" : "source"));
         }
         change.list("hides").forEach(it -> notes.add("hides " + it.text("name") + ": " + Values.quoted(it, "value")));
         if (change.has("didYouMean")) {

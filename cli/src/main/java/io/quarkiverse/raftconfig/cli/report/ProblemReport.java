@@ -17,6 +17,7 @@ public final class ProblemReport {
                         + (detail.contains("--skip=refused") ? " To import the other properties, add --skip=refused." : ""));
         report.warnByReason("Rejected", problem.list("violations"), "field", "message");
         report.add("Changed by others", problem.list("drift"), ChangeLines::drift);
+        report.warn("Check the spelling of these applications, if they should be running", problem.texts("unchecked"));
         return report.lines();
     }
 }

@@ -13,10 +13,10 @@ public final class StatusReport {
     private StatusReport() {
     }
 
-    public static List<String> of(Json status) {
+    public static List<String> of(String store, Json status) {
         Json node = status.at("node");
         List<String> lines = new ArrayList<>();
-        lines.add(summary(node));
+        lines.add("Store " + store + ". " + summary(node));
         Table members = new Table("MEMBER", "ROLE", "REVISION", "VERSION");
         for (Json member : status.list("members")) {
             members.add(member.text("nodeId"),
