@@ -92,18 +92,19 @@ class OpenedSettingsTest {
 
     @Test
     void aSettingCanBeTemporaryOrPlanned() {
-        String url = Api.pathOf("%shop.quarkus.datasource.jdbc.url");
-        Api.send("PUT", url + "?at=1h", "text/plain", "h2:mem:a").expect(422);
+        String name = "quarkus.http.read-timeout";
+        String path = Api.pathOf("%shop." + name);
+        Api.send("PUT", path + "?at=1h", "text/plain", "soon").expect(422);
 
-        Api.send("PUT", url + "?until=2s", "text/plain", "jdbc:h2:mem:temporary").expect(201);
+        Api.send("PUT", path + "?until=2s", "text/plain", "3M").expect(201);
 
-        soon().until(() -> Api.get(url).status() == 404);
-        soon().untilAsserted(() -> assertThat(Api.restartPending()).doesNotContain("quarkus.datasource.jdbc.url"));
+        soon().until(() -> Api.get(path).status() == 404);
+        soon().untilAsserted(() -> assertThat(Api.restartPending()).doesNotContain(name));
     }
 
     @Test
     void aSettingCannotBeTried() {
-        assertThat(Api.send("PUT", Api.pathOf("%shop.kafka.acks") + "?trial=5s", "text/plain", "all").expect(422).text())
+        assertThat(Api.send("PUT", Api.pathOf("%shop.kafka.acks") + "?trial=10s", "text/plain", "all").expect(422).text())
                 .contains("takes effect after a restart");
     }
 
