@@ -83,7 +83,7 @@ final class FlagdOperators {
     }
 
     static @Nullable Boolean ofTexts(List<?> arguments, BiPredicate<String, String> condition) {
-        return arguments.size() == 2 && arguments.get(0) instanceof String whole && arguments.get(1) instanceof String part
+        return (arguments.size() == 2 && arguments.get(0) instanceof String whole && arguments.get(1) instanceof String part)
                 ? condition.test(whole, part)
                 : null;
     }

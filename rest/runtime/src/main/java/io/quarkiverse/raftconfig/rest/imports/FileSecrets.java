@@ -38,8 +38,9 @@ record FileSecrets(ConfigTable now, NameRules names, Map<String, @Nullable Strin
     boolean isSecret(String name) {
         Property stored = now.properties().get(name);
         String value = file.get(name);
-        boolean isFlag = value == null || value.isEmpty() ? stored != null && names.isReadableFlag(name, stored.value())
-                : names.isReadableFlag(name, value);
+        boolean hasValue = value != null && !value.isEmpty();
+        boolean isFlag = hasValue ? names.isReadableFlag(name, value)
+                : (stored != null && names.isReadableFlag(name, stored.value()));
         return (names.isSecret(name) && !isFlag) || Views.isSecret(stored, names);
     }
 
