@@ -102,12 +102,12 @@ final class JavaScript {
         if (a instanceof Double left && b instanceof Double right) {
             return left.doubleValue() == right.doubleValue();
         }
-        return a == null || isObject(a) ? a == b : a.equals(b);
+        return (a == null || isObject(a)) ? a == b : a.equals(b);
     }
 
     /** (IsLooselyEqual). */
     static boolean areEqual(@Nullable Object a, @Nullable Object b) {
-        return a == null || b == null || (isObject(a) && isObject(b)) ? areSame(a, b) : areOrdered(a, b, order -> order == 0);
+        return (a == null || b == null || (isObject(a) && isObject(b))) ? areSame(a, b) : areOrdered(a, b, order -> order == 0);
     }
 
     /**
