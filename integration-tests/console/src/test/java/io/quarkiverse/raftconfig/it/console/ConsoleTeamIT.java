@@ -55,6 +55,7 @@ class ConsoleTeamIT {
         tina.button("Save options…").click();
         tina.dialog().getByLabel("Use it").selectOption("10");
         tina.dialogButton("Save 1 change").click();
+        assertThat(tina.dialog()).hasCount(0);
         tina.sees("This value ends on");
 
         // when she stops and retires the application
