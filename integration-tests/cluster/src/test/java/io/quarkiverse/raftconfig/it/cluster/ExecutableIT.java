@@ -107,7 +107,8 @@ class ExecutableIT {
         List<String> sources = replica.get(API + "nodes/a/effective?prefix=seller.name").json().findValuesAsText("source");
 
         assertThat(sources).hasSize(1);
-        at(replica).get("/raft-config/uses.js").then().statusCode(200).body(containsString("'" + sources.get(0) + "'"));
+        at(replica).get("/raft-config/properties/member-uses.js").then().statusCode(200)
+                .body(containsString("'" + sources.get(0) + "'"));
     }
 
     @Test

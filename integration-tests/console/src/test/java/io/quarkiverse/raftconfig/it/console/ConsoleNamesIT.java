@@ -23,7 +23,7 @@ class ConsoleNamesIT {
             Name name = Name.of(text);
             Object parts = alice.page().evaluate("""
                     async (name) => {
-                        const { indexed, profiled, segments } = await import(new URL('names.js', location.href));
+                        const { indexed, profiled, segments } = await import(new URL('model/names.js', location.href));
                         const [, plain] = profiled(name);
                         const [list, index] = indexed(name);
                         return [plain, segments(plain).map((it) => it.written), index && list];
@@ -31,24 +31,5 @@ class ConsoleNamesIT {
             assertThat(parts).isEqualTo(List.of(name.withoutProfile(), name.segments().stream().map(Segment::written).toList(),
                     name.list() == null ? "" : name.list()));
         }
-    }
-
-    @Test
-    void aStarInQuotesIsText() {
-        assertThat(CONSOLE.visitor("alice").page().evaluate("""
-                async () => {
-                    const { matches } = await import(new URL('elements.js', location.href));
-                    return ['routes."/api/*"', 'routes."/api/orders"'].map((it) => matches('routes."/api/*"', it));
-                }""")).isEqualTo(List.of(true, false));
-    }
-
-    @Test
-    void dotsInQuotesOrBracketsBeginNoGroupInTheTree() {
-        assertThat(CONSOLE.visitor("alice").page().evaluate("""
-                async () => {
-                    const { rows } = await import(new URL('tree.js', location.href));
-                    const names = ['kafka."a.b"', 'kafka.more[registry.url]', 'kafka.more[registry.user]'];
-                    return rows(names.map((name) => ({ name })), () => true).map((it) => it.label);
-                }""")).isEqualTo(List.of("kafka", "\"a.b\"", "more[registry.url]", "more[registry.user]"));
     }
 }

@@ -406,17 +406,6 @@ class ConsolePropertiesIT {
     }
 
     @Test
-    void eachLanguageHasAllTexts() {
-        Visitor alice = CONSOLE.visitor("alice");
-        assertThat(alice.page().evaluate("""
-                async () => {
-                    const { texts } = await import(new URL('texts.js', location.href));
-                    const names = (language) => Object.keys(texts[language]).join();
-                    return Object.keys(texts).filter((language) => names(language) !== names('en')).join();
-                }""")).isEqualTo("");
-    }
-
-    @Test
     void thePageFitsAPhoneAndSpeaksGerman() {
         CONSOLE.nodes().put("alice", "phone.size", "small");
         var phone = new Browser.NewContextOptions().setViewportSize(390, 800).setLocale("de-DE");

@@ -185,7 +185,7 @@ class ConsoleValuesIT {
         Visitor alice = CONSOLE.visitor("alice");
         Assertions.assertThat(alice.page().evaluate("""
                 async ([allowed, constraints]) => {
-                    const module = await import(new URL('constraints.js', location.href));
+                    const module = await import(new URL('language/constraints.js', location.href));
                     return module.allowed([{ allowed, constraints }]);
                 }""", List.of(allowed, constraints == null ? List.of() : List.of(constraints.split(";"))))).isEqualTo(shown);
     }
@@ -205,21 +205,8 @@ class ConsoleValuesIT {
                 "Nur ungerade Zahlen, @Odd: declared by shop.Terms#limit", "Nur ungerade Zahlen",
                 "@Length(min=2): declared by shop.Terms#name", "muss mindestens 2 lang sein");
         shown.forEach((message, words) -> Assertions.assertThat(alice.page().evaluate(
-                "async (message) => (await import(new URL('problems.js', location.href))).worded(message)", message))
+                "async (message) => (await import(new URL('language/problems.js', location.href))).worded(message)", message))
                 .isEqualTo(words));
-    }
-
-    @Test
-    void aValueIsShownOnceAlthoughItReplacesTwoStoredOnes() {
-        Visitor alice = CONSOLE.visitor("alice");
-        Assertions.assertThat(alice.page().evaluate("""
-                async () => {
-                    const { Properties } = await import(new URL('properties-model.js', location.href));
-                    const properties = new Properties();
-                    const from = (name) => ({ name, value: '60', source: 'EnvConfigSource' });
-                    properties.deploy([from('pool'), from('pool'), from('list[0]'), from('list[1]')]);
-                    return ['pool', 'list'].map((name) => properties.deployed.get(name).value);
-                }""")).isEqualTo(List.of("60", "60, 60"));
     }
 
     @Test

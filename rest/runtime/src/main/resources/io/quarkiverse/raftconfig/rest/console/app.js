@@ -1,66 +1,78 @@
 import { html, nothing, render } from './lit/lit-html.js';
 import { ref } from './lit/directives/ref.js';
 import { repeat } from './lit/directives/repeat.js';
-import { address, addressOf, place } from './address.js';
-import { Api, LoginNeeded, OtherUser, Problem, Unreachable } from './api.js';
-import { Applications } from './applications.js';
-import { Choice } from './choice.js';
-import { Cluster } from './cluster.js';
-import { conflict } from './conflict.js';
-import { Deployed } from './deployed.js';
-import { changeOf, Drafts } from './drafts.js';
-import { badge, banner, paint, tabTitle } from './environment.js';
-import { Failures } from './failures.js';
-import { Files } from './files.js';
-import { Frame } from './frame.js';
-import { History } from './history.js';
-import { loginPage } from './login.js';
-import { News } from './news.js';
-import { Overview } from './overview.js';
-import { problem } from './parts.js';
-import { phrase } from './phrases.js';
-import { Plans } from './plans.js';
-import { Properties } from './properties-model.js';
-import { PropertiesPage } from './properties.js';
-import { Proposals } from './proposals.js';
-import { Review } from './review.js';
-import { Rollbacks } from './rollbacks.js';
-import { secrecy } from './secrecy.js';
-import { Session } from './session.js';
-import { Setup } from './setup.js';
-import { language, t } from './texts.js';
-import { followTranslations } from './translations.js';
-import { UncheckedQuestion } from './unchecked.js';
-import { visible } from './visible.js';
-import { make } from './writes.js';
+import { Api, LoginNeeded, OtherUser, Problem, Unreachable } from './api/client.js';
+import { BeanFailures } from './applications/bean-failures.js';
+import { OverviewPage } from './applications/overview-page.js';
+import { SetupPage } from './applications/setup-page.js';
+import { conflict } from './changes/conflict.js';
+import { changeOf, Drafts } from './changes/drafts.js';
+import { Plans } from './changes/plans.js';
+import { ProposalNews } from './changes/proposal-news.js';
+import { Proposals } from './changes/proposals.js';
+import { ReviewDialog } from './changes/review-dialog.js';
+import { UncheckedDialog } from './changes/unchecked-dialog.js';
+import { make } from './changes/writes.js';
+import { ClusterPage } from './cluster/cluster-page.js';
+import { FilesPage } from './files/files-page.js';
+import { HistoryPage } from './history/history-page.js';
+import { Rollbacks } from './history/rollbacks.js';
+import { followTranslations } from './language/browser-translation.js';
+import { phrase } from './language/phrases.js';
+import { language, t } from './language/texts.js';
+import { Applications } from './model/applications.js';
+import { DeployedValues } from './model/deployed-values.js';
+import { Properties } from './model/properties.js';
+import { address, addressOf, place } from './navigation/address.js';
+import { BuildChoice } from './navigation/build-choice.js';
+import { Frame } from './navigation/frame.js';
+import { PropertiesPage } from './properties/properties-page.js';
+import { secrecy } from './properties/secret-field.js';
+import { badge, banner, paint, tabTitle } from './session/environment.js';
+import { loginPage } from './session/login-page.js';
+import { Session } from './session/session.js';
+import { visible } from './widgets/hidden-characters.js';
+import { problem } from './widgets/labels.js';
 
 const TOAST_MILLIS = 10_000;
 
-/** Connects the parts of the console, and has what they share. */
+/**
+ * Connects the parts of the console, and has what they share. The other scripts are in folders by topic:
+ *
+ *     api           the client of the HTTP API, and the watch
+ *     session       who is logged in, and what keeps the page current
+ *     model         what the page knows of names, properties and applications
+ *     navigation    addresses, and whose properties the pages show
+ *     changes       the way of a change: draft, review, trial, plan, proposal
+ *     language      the texts in English and German, also for what the server rejects
+ *     widgets       small templates that several pages use
+ *
+ * `properties`, `history`, `files`, `applications` and `cluster` have the pages.
+ */
 export class App {
     api = new Api((applications) => this.#unchecked.ask(applications));
     properties = new Properties((name) => this.choice.seesAll(name));
     applications = new Applications(this);
     frame = new Frame(this);
-    /** @type {Choice} */
-    choice = new Choice(this);
-    failures = new Failures(this);
+    /** @type {BuildChoice} */
+    choice = new BuildChoice(this);
+    failures = new BeanFailures(this);
     drafts = new Drafts(this);
     plans = new Plans(this);
     proposals = new Proposals(this);
-    deployed = new Deployed(this);
-    review = new Review(this);
+    deployed = new DeployedValues(this);
+    review = new ReviewDialog(this);
     rollbacks = new Rollbacks(this);
-    history = new History(this);
-    setup = new Setup(this);
+    history = new HistoryPage(this);
+    setup = new SetupPage(this);
     session = new Session(this);
     /** @type {string[]} the parts of the address after the frame */
     route = [];
 
-    #files = new Files(this);
-    #news = new News(this);
-    #unchecked = new UncheckedQuestion(this);
-    #overview = new Overview(this);
+    #files = new FilesPage(this);
+    #news = new ProposalNews(this);
+    #unchecked = new UncheckedDialog(this);
+    #overview = new OverviewPage(this);
     /** @type {string | undefined} the page without an address. It is chosen once, so that it never changes under the user */
     #home;
     /** @type {Record<string, { render: () => unknown, enter?: () => void, refresh?: () => Promise<void> }>} */
@@ -68,7 +80,7 @@ export class App {
         overview: this.#overview,
         properties: new PropertiesPage(this),
         history: this.history,
-        cluster: new Cluster(this),
+        cluster: new ClusterPage(this),
         files: this.#files,
         setup: this.setup,
         // Last, because it appears by itself, and must not move the others.
@@ -107,7 +119,7 @@ export class App {
     /**
      * Shows all properties: at first, and whenever changes were missed.
      *
-     * @param {import('./properties-model.js').Snapshot} snapshot
+     * @param {import('./model/properties.js').Snapshot} snapshot
      */
     replace(snapshot) {
         if (this.properties.replace(snapshot)) {
@@ -119,7 +131,7 @@ export class App {
         this.update();
     }
 
-    /** @param {import('./history.js').Revision} made the next one */
+    /** @param {import('./history/history-page.js').Revision} made the next one */
     apply(made) {
         this.properties.apply(made);
         this.history.add(made);
@@ -292,7 +304,7 @@ export class App {
     /**
      * Reports that changes are made, or proposed.
      *
-     * @param {{ revision: number, proposal?: import('./proposals.js').Proposal, startProblems?: unknown[] }} made
+     * @param {{ revision: number, proposal?: import('./changes/proposals.js').Proposal, startProblems?: unknown[] }} made
      * @param {string} [text] for those that are made
      */
     async done({ revision, proposal, startProblems }, text = t('saved', { revision })) {
@@ -304,11 +316,11 @@ export class App {
      *
      * @param {number} revision
      * @param {string[]} names
-     * @param {import('./writes.js').Write} [undo] makes the opposite
+     * @param {import('./changes/writes.js').Write} [undo] makes the opposite
      */
     saved(revision, names, undo) {
         const what = names.length === 1 ? names[0] : t('count', { n: names.length });
-        const run = async (/** @type {import('./writes.js').Write} */ write) => {
+        const run = async (/** @type {import('./changes/writes.js').Write} */ write) => {
             const was = names.map((name) => this.properties.get(name).value ?? t('notSet'));
             const made = await make(this, write);
             const difference = `${what}: ${was[0]} → ${write.success[0].value ?? t('notSet')}`;
@@ -321,7 +333,7 @@ export class App {
         this.say(t('savedWhat', { what, revision }), undo && (() => run(undo).catch(failed)));
     }
 
-    /** @param {import('./drafts.js').Draft[]} reviewed */
+    /** @param {import('./changes/drafts.js').Draft[]} reviewed */
     reviewDrafts(reviewed) {
         const { drafts, properties } = this;
         const names = reviewed.map((draft) => draft.name);
@@ -480,7 +492,7 @@ export class App {
     }
 }
 
-/** @param {import('./session.js').Caller} caller */
+/** @param {import('./session/session.js').Caller} caller */
 function noRights(caller) {
     return html`<section class="page notice">
         <h2>${t('noRights')}</h2>

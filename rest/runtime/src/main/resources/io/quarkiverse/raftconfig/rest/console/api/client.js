@@ -1,0 +1,261 @@
+import { setBy } from './server-clock.js';
+
+/**
+ * The HTTP API of the application that serves this page. Its address is relative to this file, so that it works behind any
+ * path prefix, and in other pages.
+ */
+const BASE = new URL('../v1/', import.meta.url);
+const ATTEMPTS = 4;
+/** A node that runs answers much earlier, if only that it can't do something now. */
+const ANSWER_MILLIS_MAX = 15_000;
+const RETRIED = new Set([429, 503, 504]);
+/** The writes that applications check. */
+const CHECKED = /^(transactions|properties|import|rollbacks|proposals\/\d+\/approval)$/;
+
+/** An error response (RFC 9457). */
+export class Problem extends Error {
+    /** @param {any} body */
+    constructor(body) {
+        super(body.detail ?? body.title);
+        /** @type {number} */
+        this.status = body.status;
+        /** @type {string} such as `forbidden` */
+        this.type = String(body.type).split(':').at(-1) ?? '';
+        /** @type {{ field: string, message: string }[]} */
+        this.violations = body.violations ?? [];
+        /** @type {string[]} the applications that have not checked a write */
+        this.unchecked = body.unchecked ?? [];
+    }
+}
+
+/** No node has answered. */
+export class Unreachable extends Error {
+    /**
+     * @param {unknown} cause
+     * @param {boolean} isUnconfirmed whether the request may have changed something all the same
+     */
+    constructor(cause, isUnconfirmed) {
+        super(String(cause));
+        this.isUnconfirmed = isUnconfirmed;
+    }
+}
+
+/** The caller has to log in, or to do so again. */
+export class LoginNeeded extends Error {
+    /** @param {boolean} token whether the application accepts bearer tokens only */
+    constructor(token) {
+        super('login needed');
+        this.token = token;
+    }
+}
+
+/** Someone else has logged in since the page was shown, for instance in another tab. */
+export class OtherUser extends Error {}
+
+/**
+ * Whether the same request may succeed later.
+ *
+ * @param {unknown} failure
+ */
+export function isTemporary(failure) {
+    return (
+        failure instanceof Unreachable ||
+        (failure instanceof Problem && RETRIED.has(failure.status) && failure.type !== 'unchecked')
+    );
+}
+
+/**
+ * @typedef {object} Options
+ * @property {Record<string, string | number | boolean | undefined>} [query] empty parameters are left out
+ * @property {unknown} [body] an object that is sent as JSON, or a file
+ * @property {Record<string, string>} [headers]
+ * @property {AbortSignal} [signal]
+ */
+
+export class Api {
+    /** @type {string | null} a bearer token. It is kept in memory only. */
+    #token = null;
+    /** @type {string | undefined} the user that the page shows */
+    user;
+
+    /** @type {(applications: string[]) => Promise<boolean>} */
+    #maySaveUnchecked;
+
+    /** @param {(applications: string[]) => Promise<boolean>} maySaveUnchecked asks the user */
+    constructor(maySaveUnchecked) {
+        this.#maySaveUnchecked = maySaveUnchecked;
+    }
+
+    /** @param {string} token */
+    logIn(token) {
+        this.#token = token.trim();
+    }
+
+    /** @param {string} path relative to a resource of the API */
+    address(path) {
+        return new URL(path, BASE).href;
+    }
+
+    get hasToken() {
+        return this.#token !== null;
+    }
+
+    /**
+     * @param {string} path
+     * @param {Options} [options]
+     * @returns {Promise<any>} the body, as JSON
+     */
+    get(path, options) {
+        return this.ask('GET', path, options);
+    }
+
+    /**
+     * @param {string} path
+     * @param {Options} [options]
+     * @returns {Promise<any>} the body, as JSON; null if there is nothing with this path
+     */
+    find(path, options) {
+        return this.get(path, options).catch((failure) => {
+            if (failure instanceof Problem && failure.status === 404) {
+                return null;
+            }
+            throw failure;
+        });
+    }
+
+    /**
+     * For what changes nothing, or can't be repeated.
+     *
+     * @param {string} method
+     * @param {string} path
+     * @param {Options} [options]
+     * @returns {Promise<any>} the body, as JSON
+     */
+    ask(method, path, options = {}) {
+        return method !== 'GET' && CHECKED.test(path)
+            ? this.checked(options, (sent) => this.#ask(method, path, sent))
+            : this.#ask(method, path, options);
+    }
+
+    /**
+     * Makes a write that applications check. If one does not, the user decides.
+     *
+     * @param {Options} options
+     * @param {(options: Options) => Promise<any>} send
+     */
+    async checked(options, send) {
+        const sendWith = (/** @type {string} */ unchecked) => send({ ...options, query: { ...options.query, unchecked } });
+        try {
+            return await sendWith(String(options.query?.unchecked ?? (options.query?.dryRun ? 'accept' : 'reject')));
+        } catch (failure) {
+            if (!(failure instanceof Problem)) {
+                throw failure;
+            } else if (failure.violations.some(({ field }) => field === 'unchecked') && failure.status === 400) {
+                // During an update, a node with an earlier version does not know the parameter.
+                return send(options);
+            } else if (failure.type === 'unchecked' && (await this.#maySaveUnchecked(failure.unchecked))) {
+                return sendWith('accept');
+            }
+            throw failure;
+        }
+    }
+
+    /**
+     * @param {string} method
+     * @param {string} path
+     * @param {Options} options
+     */
+    async #ask(method, path, options) {
+        const failed = (/** @type {unknown} */ cause) => new Unreachable(cause, method !== 'GET' && !options.query?.dryRun);
+        const hanging = new AbortController();
+        // Sending a file may take long.
+        const timer =
+            options.body instanceof Blob
+                ? undefined
+                : setTimeout(() => hanging.abort(failed('the node does not answer')), ANSWER_MILLIS_MAX);
+        const sent = this.send(method, path, { signal: hanging.signal, ...options });
+        const response = await sent.finally(() => clearTimeout(timer));
+        return response.json().catch((cause) => Promise.reject(failed(cause)));
+    }
+
+    /**
+     * Repeats a write whose outcome is unknown. The key makes sure that it is made only once.
+     *
+     * @param {string} method
+     * @param {string} path
+     * @param {Options} options
+     * @returns {Promise<any>} the body, as JSON
+     */
+    async write(method, path, options) {
+        const headers = { ...options.headers, 'Idempotency-Key': crypto.getRandomValues(new Uint32Array(4)).join('-') };
+        for (let attempt = 1; ; attempt++) {
+            try {
+                return await this.ask(method, path, { ...options, headers });
+            } catch (failure) {
+                if (!isTemporary(failure) || attempt === ATTEMPTS) {
+                    throw failure;
+                }
+                await new Promise((resolve) => setTimeout(resolve, attempt * 500));
+            }
+        }
+    }
+
+    /** Fails if the requests of this page have another user than the page shows. */
+    async checkUser() {
+        // During an update, a node with an earlier version does not know it.
+        const caller = await this.find('caller');
+        if (caller && caller.name !== this.user) {
+            throw new OtherUser(caller.name);
+        }
+    }
+
+    /**
+     * @param {string} method
+     * @param {string} path
+     * @param {Options} [options]
+     * @returns {Promise<Response>} of a request that was successful
+     */
+    async send(method, path, { query = {}, body, headers = {}, signal } = {}) {
+        if (method !== 'GET' && !query.dryRun) {
+            // The history shows who has made the change.
+            await this.checkUser();
+        }
+        const url = new URL(path, BASE);
+        for (const [name, value] of Object.entries(query)) {
+            if (value !== undefined && value !== '') {
+                url.searchParams.set(name, String(value));
+            }
+        }
+        /** @type {Record<string, string>} */
+        const sent = { ...headers };
+        if (this.#token) {
+            sent.Authorization = `Bearer ${this.#token}`;
+        }
+        const isFile = body instanceof Blob;
+        if (body !== undefined && !isFile) {
+            sent['Content-Type'] ??= 'application/json';
+        }
+        let response;
+        try {
+            // A redirect leads to a login page, which is no answer to a script.
+            response = await fetch(url, {
+                method,
+                headers: sent,
+                body: isFile ? body : JSON.stringify(body),
+                redirect: 'manual',
+                signal,
+            });
+        } catch (failure) {
+            throw signal?.aborted ? failure : new Unreachable(failure, method !== 'GET' && !query.dryRun);
+        }
+        setBy(response);
+        const { ok, type, status } = response;
+        if (ok) {
+            return response;
+        } else if (type === 'opaqueredirect' || status === 401 || status === 499) {
+            const challenge = response.headers.get('WWW-Authenticate') ?? '';
+            throw new LoginNeeded(/bearer/i.test(challenge) && !/basic/i.test(challenge));
+        }
+        throw new Problem(await response.json().catch(() => ({ status, title: `HTTP ${status}` })));
+    }
+}

@@ -1,0 +1,161 @@
+import { html, nothing } from '../lit/lit-html.js';
+import { t } from '../language/texts.js';
+import { winner } from '../model/applications.js';
+import { address, addressOf } from '../navigation/address.js';
+import { Part } from '../part.js';
+import { planList } from '../widgets/change-list.js';
+import { visible } from '../widgets/hidden-characters.js';
+import { links, some } from '../widgets/labels.js';
+import { newApplication } from './setup-page.js';
+
+/** @typedef {import('../model/applications.js').Application} Application */
+
+const PLANS_MAX = 10;
+
+/** The first page of a shared store: is everything in order? */
+export class OverviewPage extends Part {
+    enter() {
+        this.refresh().catch(() => {}); // They are read again soon.
+    }
+
+    refresh() {
+        return this.app.plans.refresh();
+    }
+
+    /** What all pages must say, because the values on them are not those in use. */
+    banners() {
+        const { applications, choice, failures, frame, route, session } = this.app;
+        // A follower has no list of applications.
+        const stale = applications.isCurrent === false ? (session.status?.stale ?? []) : [];
+        const nodes = Map.groupBy(applications.startupValues, ([, values]) => values);
+        // The users of one application don't begin on this page.
+        const hasFailures = failures.all.length > 0 && (!choice.isShared || frame.application) && route[0] !== 'overview';
+        return html`${[...nodes].map(
+            ([values, entries]) =>
+                html`<p class="banner" role="alert">
+                    ${visible(t('startedWith', { n: entries.length, nodes: some(entries.map(([node]) => node)), values }))}
+                </p>`,
+        )}
+        ${stale.length ? html`<p class="banner" role="alert">${t('someFailed')} ${visible(some(stale))}</p>` : nothing}
+        ${hasFailures
+            ? html`<p class="banner" role="alert"><a href=${address(['overview'])}>${t('someFailed')}</a></p>`
+            : nothing}`;
+    }
+
+    /** @returns {string[]} what this page can't vouch for */
+    #gaps() {
+        const { applications, choice, frame } = this.app;
+        const { isCurrent, missingMembers, unknown } = applications;
+        const [absent, gone] = frame.application ? [[], []] : [applications.absent, applications.gone];
+        if (!isCurrent) {
+            return [t('noApplications')];
+        }
+        return [
+            missingMembers.length ? t('missingMembers', { nodes: some(missingMembers) }) : '',
+            choice.isStopped ? t('noInstance', { application: choice.name }) : '',
+            gone.length ? t('goneApplications', { names: some(gone) }) : '',
+            unknown ? t('unknownInstances', { n: unknown }) : '',
+            absent.length ? t('absentProfiles', { profiles: some(absent.map((profile) => `%${profile}`)) }) : '',
+        ].filter(Boolean);
+    }
+
+    /**
+     * @param {Application} application
+     * @returns {string[]} empty if it is in order
+     */
+    #troubles({ builds, lowestRevision }) {
+        return [
+            builds.some((build) => build.failed.length) ? t('state.failed') : '',
+            builds.some((build) => build.restartPending.instances) ? t('state.restart') : '',
+            builds.some((build) => build.startupValues) ? t('state.startupValues') : '',
+            builds.some((build) => build.warnings) ? t('state.warnings') : '',
+            lowestRevision < this.app.applications.settledRevision ? t('state.behind', { revision: lowestRevision }) : '',
+        ].filter(Boolean);
+    }
+
+    render() {
+        const { applications, failures, frame, properties, proposals, session } = this.app;
+        if (applications.isCurrent === undefined || !properties.loaded) {
+            return html`<p class="notice muted">${t('loading')}</p>`;
+        }
+        const isShown = (/** @type {string} */ name) => name === (frame.application ?? name);
+        const stopped = applications.names.filter((name) => isShown(name) && !applications.find(name));
+        const rows = applications.all
+            .filter(({ name }) => isShown(name))
+            .map((application) => ({ ...application, troubles: this.#troubles(application) }))
+            .sort((a, b) => b.troubles.length - a.troubles.length);
+        const troubled = rows.filter(({ troubles }) => troubles.length).length;
+        const gaps = this.#gaps();
+        const isFine = !troubled && !gaps.length && session.canWrite && rows.length > 0;
+        const fine = frame.application ? 'oneInOrder' : session.may('read', '') ? 'allInOrder' : 'yoursInOrder';
+        const restarts = frame.builds.filter(({ build }) => build.restartPending.instances);
+        /** @type {import('../widgets/change-list.js').PlanEvent[]} */
+        const all = [];
+        properties.dropped.forEach((plan) => all.push({ ...plan, event: 'DROPPED' }));
+        properties.planned.forEach((plan) => all.push({ ...plan, event: 'PLANNED' }));
+        const plans = all.filter(({ name }) => !properties.isHidden(name));
+        return html`<section class="page overview">
+            <h2 class=${isFine ? 'good' : ''}>
+                ${t(troubled ? 'needAttention' : isFine ? fine : 'notAllKnown', { n: troubled, application: frame.name })}
+            </h2>
+            ${gaps.map((text) => html`<p class="conflict">${text}</p>`)} ${failures.render(failures.all)}
+            ${frame.builds.flatMap(({ application, build }) =>
+                (build.warnings ?? []).map(
+                    (text) => html`<p class="conflict"><b translate="no">${visible(application)}</b>: ${visible(text)}</p>`,
+                ),
+            )}
+            ${restarts.map(({ application, build }) => restart(application, build, properties))}
+            ${proposals.section(proposals.shown)}
+            ${plans.length
+                ? html`<h3>${t('planned')}</h3>
+                      ${planList(plans, PLANS_MAX)}`
+                : nothing}
+            <h3>${t('applications')}</h3>
+            <ul class="applications">
+                ${rows.map((application) => row(application, applications.isCurrent))} ${stopped.map(stoppedRow)}
+            </ul>
+            ${session.caller.admin && !frame.application && !session.isFollower ? newApplication() : nothing}
+        </section>`;
+    }
+}
+
+/**
+ * Which instances need a restart, and for which properties.
+ *
+ * @param {string} application
+ * @param {import('../model/applications.js').Build} build
+ * @param {import('../model/properties.js').Properties} properties
+ */
+function restart(application, build, properties) {
+    const { instances: count, nodes, names } = build.restartPending;
+    const stored = names.map((name) => winner(build, name, properties));
+    return html`<section class="conflict restart">
+        <p>
+            <b translate="no">${visible(application)}</b>:
+            ${visible(t('needRestart', { count, n: build.instances, nodes: some(nodes, count) }))} ${links(stored, application)}
+        </p>
+        ${build.failed.length ? html`<p><b>${t('repairFirst')}</b></p>` : nothing}
+    </section>`;
+}
+
+/**
+ * @param {Application & { troubles: string[] }} application
+ * @param {boolean | undefined} isCurrent
+ */
+function row({ name, instances, builds, troubles }, isCurrent) {
+    const ids = builds.map((build) => (builds.length > 1 ? `${build.id} × ${build.instances}` : build.id));
+    return html`<li>
+        <a translate="no" href=${addressOf('', name)}>${visible(name)}</a>
+        <span class=${troubles.length ? 'bad' : 'good'}>${troubles.join(', ') || (isCurrent ? t('state.fine') : '')}</span>
+        <span class="muted">${t('instances', { n: instances })}</span>
+        <code class="muted" translate="no" title=${t('build')}>${visible(ids.join(', '))}</code>
+    </li>`;
+}
+
+/** @param {string} name of an application without instances */
+function stoppedRow(name) {
+    return html`<li>
+        <a translate="no" href=${address([], name)}>${visible(name)}</a>
+        <span class="muted">${t('state.stopped')}</span>
+    </li>`;
+}

@@ -1,0 +1,420 @@
+import { isTemporary, Problem } from '../api/client.js';
+import { mustBeSecret, violations } from '../language/problems.js';
+import { t } from '../language/texts.js';
+import { profiled } from '../model/names.js';
+import { Part } from '../part.js';
+import { ownName } from '../properties/member-uses.js';
+import { secrecy } from '../properties/secret-field.js';
+import { dateTime } from '../widgets/times.js';
+import { missingChecks, sideEffects } from './effects.js';
+import { make } from './writes.js';
+
+/**
+ * @typedef {import('../widgets/change-list.js').Change} Change
+ * @typedef {object} Draft a change that is not saved yet
+ * @property {string} name
+ * @property {string | null} value null to remove the property
+ * @property {number} base the revision of the property when the user began; 0 if it did not exist
+ * @property {boolean} masked
+ * @property {string} [comment] why it is made
+ * @property {string} [problem] why it would be rejected
+ * @property {boolean} [isInvalid] whether the application can't use the value
+ * @property {boolean} [needsTrial] whether it must be tried before it is saved
+ * @property {boolean} [needsApproval] whether a second person has to approve it
+ * @property {boolean} [needsAdmin] whether that person must be an administrator
+ * @property {import('./effects.js').User[]} [usedBy]
+ * @property {boolean} [isUnused] whether the application does not declare the property
+ * @property {string} [note] what is worth knowing before it is saved
+ * @property {Rejected} [rejected] the last check or write, if it failed
+ *
+ * @typedef {object} Rejected
+ * @property {string[]} names of the drafts that were sent together
+ * @property {number} revision of the store at that time; -1 if there was no answer
+ */
+
+/** A revision that no property has. */
+const NEVER = Number.MAX_SAFE_INTEGER;
+const KEPT = 'raft-config-drafts ';
+
+/** The changes that the user has begun. Several are saved together, as one transaction. */
+export class Drafts extends Part {
+    /** @type {Map<string, Draft>} */
+    all = new Map();
+    /** @type {Set<string>} the names that the user has marked as secret, perhaps before typing a value */
+    secrets = new Set();
+    #isSaving = false;
+    /** @type {string | undefined} the user who made them */
+    #user;
+
+    /**
+     * @param {string} name
+     * @param {string | null} value
+     */
+    set(name, value) {
+        const property = this.app.properties.get(name);
+        const before = this.all.get(name);
+        // A secret is hidden, so its field is empty at first.
+        const original = property.masked ? '' : property.value;
+        const isSecret = this.secrets.has(name);
+        const isBack = !isSecret && property.revision === (before?.base ?? property.revision) && value === original;
+        if (isBack || (value === null && property.revision === 0)) {
+            this.all.delete(name);
+        } else {
+            const masked = isSecret || this.#isMasked(name) || before?.masked;
+            // What was found out about the earlier text is shown until the new one is checked.
+            const base = before?.base ?? property.revision;
+            this.all.set(name, { ...before, name, value, base, masked: masked ?? false });
+        }
+        this.app.update();
+    }
+
+    /** @param {string} name */
+    #isMasked(name) {
+        const { properties } = this.app;
+        return properties.get(name).masked || properties.declarations(name).some((it) => it.secret);
+    }
+
+    /**
+     * A stored value that is marked is written again, to encrypt it.
+     *
+     * @param {string} name
+     * @param {boolean} isSecret
+     */
+    markSecret(name, isSecret) {
+        const draft = this.all.get(name);
+        const value = draft ? draft.value : this.app.properties.get(name).value;
+        this.secrets[isSecret ? 'add' : 'delete'](name);
+        if (draft) {
+            this.all.set(name, { ...draft, masked: false });
+        }
+        this.set(name, value);
+        this.check([name]);
+    }
+
+    /**
+     * @param {string} name
+     * @param {string} comment why the user makes the change
+     */
+    explain(name, comment) {
+        const draft = this.all.get(name);
+        if (draft) {
+            draft.comment = comment;
+        }
+    }
+
+    /** @param {string[]} names */
+    drop(names) {
+        for (const name of names) {
+            this.all.delete(name);
+            this.secrets.delete(name);
+        }
+        this.app.update();
+    }
+
+    /**
+     * Drops drafts at the request of the user, and offers to bring them back.
+     *
+     * @param {string[]} names
+     */
+    discard(names) {
+        const dropped = names.flatMap((name) => this.all.get(name) ?? []);
+        const secrets = names.filter((name) => this.secrets.has(name));
+        this.drop(names);
+        this.app.say(t('discarded', { n: dropped.length }), () => {
+            secrets.forEach((name) => this.secrets.add(name));
+            dropped.filter(({ name }) => !this.all.has(name)).forEach((draft) => this.all.set(draft.name, draft));
+            this.app.update();
+        });
+    }
+
+    /**
+     * Whether someone else has changed the property since the user began.
+     *
+     * @param {Draft} draft
+     */
+    isOutdated(draft) {
+        // While drafts are saved, the watch may report them before the response does.
+        return !this.#isSaving && this.app.properties.get(draft.name).revision !== draft.base;
+    }
+
+    /** Marks all drafts as outdated, because another cluster with its own revisions has replaced the one that they are based on. */
+    outdate() {
+        this.all.forEach((draft) => (draft.base = NEVER));
+    }
+
+    /**
+     * Keeps the draft, although someone else has changed the property.
+     *
+     * @param {Draft} draft
+     */
+    rebase(draft) {
+        draft.base = this.app.properties.get(draft.name).revision;
+        this.app.update();
+    }
+
+    /**
+     * Lets the application check drafts, without saving them.
+     *
+     * @param {string[]} names
+     */
+    async check(names) {
+        const drafts = names.flatMap((name) => this.all.get(name) ?? []);
+        if (drafts.length === 0) {
+            return;
+        }
+        try {
+            const secret = secrecy(drafts, this.secrets) === 'all' || undefined;
+            const options = { query: { dryRun: true, secret }, body: transaction(drafts) };
+            const checked = await this.app.api.ask('POST', 'transactions', options);
+            for (const draft of drafts) {
+                const change = checked.changes?.find((/** @type {any} */ it) => it.name === draft.name) ?? {};
+                draft.problem = undefined;
+                draft.rejected = undefined;
+                draft.isInvalid = false;
+                draft.note = this.#note(change, checked);
+                draft.needsTrial = change.needsTrial;
+                draft.needsApproval = change.needsApproval;
+                draft.needsAdmin = change.needsAdmin;
+                draft.usedBy = change.usedBy;
+                draft.isUnused = change.effect === 'unused';
+                // Only the application knows which new names are those of secrets.
+                draft.masked ||= change.masked ?? false;
+            }
+        } catch (failure) {
+            if (isTemporary(failure)) {
+                // The top of the page shows that no node or no leader answers.
+                const rejected = { names, revision: -1 };
+                drafts.forEach((draft) => (draft.rejected = rejected));
+            } else {
+                this.#reject(drafts, failure);
+            }
+        }
+        this.app.update();
+    }
+
+    /** Checks rejected drafts again if the cause may have gone: a node answers again, or somebody has changed a property. */
+    refresh() {
+        const { properties, session } = this.app;
+        const rejected = new Set([...this.all.values()].flatMap((draft) => draft.rejected ?? []));
+        [...rejected]
+            .filter(({ revision }) => session.canWrite && revision !== properties.revision)
+            .forEach(({ names }) => this.check(names));
+    }
+
+    /**
+     * @param {import('./effects.js').Checked & { effect?: string, didYouMean?: string }} change
+     * @param {{ unchecked?: string[], partlyChecked?: string[] }} checked the other applications that have not made all checks
+     */
+    #note(change, checked) {
+        const { name, effect, didYouMean } = change;
+        const { choice, properties, session } = this.app;
+        const notes = [];
+        // The page of the property says anyway when the application uses a change, and if it does not use a stored value.
+        if (
+            effect &&
+            effect !== 'unused' &&
+            effect !== 'unknown' &&
+            !properties.isUsed(name) &&
+            properties.get(name).revision === 0 &&
+            !choice.isShared
+        ) {
+            notes.push(t('notUsed', { what: ownName(session) }));
+        }
+        if (didYouMean) {
+            notes.push(t(profiled(name)[1].startsWith('flags.') ? 'flag.similar' : 'didYouMean', { name: didYouMean }));
+        }
+        return [...notes, ...sideEffects([change]), ...missingChecks(checked)].join(' ');
+    }
+
+    /**
+     * @param {string[]} names
+     * @param {string | undefined} comment
+     * @param {import('./review-dialog.js').Options} [options]
+     * @returns {Promise<boolean>} whether they are saved. If not, each draft shows why. Fails if a trial does.
+     */
+    async save(names, comment, options = {}) {
+        const drafts = names.flatMap((name) => this.all.get(name) ?? []);
+        const { properties } = this.app;
+        const changes = drafts.map((draft) => changeOf(draft, properties));
+        const kind = secrecy(drafts, this.secrets);
+        if (kind === 'mixed') {
+            drafts[0].problem = t('secretsAlone');
+            this.app.update();
+            return false;
+        }
+        const isSecret = kind === 'all';
+        const isUndoable = !isSecret && !names.some((name) => properties.get(name).masked);
+        const isProposal = drafts.some((draft) => draft.needsApproval);
+        this.#isSaving = true;
+        try {
+            const write = { ...transaction(drafts), comment: comment || undefined };
+            const done = await make(this.app, write, { ...options, isSecret }, isProposal);
+            if (!done.succeeded) {
+                await this.app.refresh(names);
+                return false;
+            }
+            if (done.proposal) {
+                this.drop(names);
+                await this.app.proposals.made(done.proposal);
+                return true;
+            }
+            if (options.at) {
+                // Nothing has changed yet.
+                this.drop(names);
+                await this.app.plans.read();
+                this.app.say(t('plannedNow', { at: dateTime(options.at) }));
+                return true;
+            }
+            if (done.revision > properties.revision) {
+                // The watch has not reported them yet.
+                done.changes?.forEach((/** @type {any} */ it) => properties.set(it.name, 'removed' in it ? null : it));
+            }
+            drafts.forEach((draft) => this.#saved(draft, done.revision));
+            const undo = undoing(changes, done.revision, t('undoOf', { revision: done.revision }));
+            this.app.saved(done.revision, names, isUndoable ? undo : undefined);
+            this.app.plans.read().catch(() => {}); // They are read again soon.
+            return true;
+        } catch (failure) {
+            if (options.trial) {
+                throw failure;
+            }
+            this.#reject(drafts, failure);
+            return false;
+        } finally {
+            this.#isSaving = false;
+            this.app.update();
+        }
+    }
+
+    /**
+     * Drops a draft, unless the user has changed it since then.
+     *
+     * @param {Draft} saved
+     * @param {number} revision
+     */
+    #saved({ name, value }, revision) {
+        const now = this.all.get(name);
+        if (now?.value === value) {
+            this.drop([name]);
+        } else if (now) {
+            now.base = value === null ? 0 : revision;
+        }
+    }
+
+    /**
+     * @param {Draft[]} drafts
+     * @param {unknown} failure
+     */
+    #reject(drafts, failure) {
+        const names = drafts.map((draft) => draft.name);
+        const found = failure instanceof Problem ? violations(failure, names) : [];
+        const [first] = names;
+        const mayMark = names.length === 1 && this.app.choice.isShared && !this.secrets.has(first) && this.#isMasked(first);
+        if (mayMark && failure instanceof Problem && mustBeSecret(failure)) {
+            this.markSecret(first, true);
+            return;
+        }
+        const isAnswer = failure instanceof Problem && !isTemporary(failure);
+        const rejected = { names, revision: isAnswer ? this.app.properties.revision : -1 };
+        for (const draft of drafts) {
+            draft.rejected = rejected;
+            draft.usedBy = undefined;
+            const own = found.filter((it) => it.name === draft.name);
+            const isUntried = own.some((it) => it.isUntried);
+            draft.needsTrial ||= isUntried;
+            draft.isInvalid = own.length > 0 && !isUntried;
+            draft.problem = own.map((it) => it.text).join('; ');
+        }
+        // Others that the application needs, such as the rest of an element.
+        const missing = found.filter((it) => !names.includes(it.name));
+        if (missing.length) {
+            drafts[0].isInvalid = true;
+            drafts[0].problem = [drafts[0].problem, ...missing.map((it) => `${it.name}: ${it.text}`)]
+                .filter(Boolean)
+                .join('\n');
+        }
+        if (drafts.every((draft) => !draft.problem)) {
+            drafts[0].problem = this.app.explain(failure);
+        }
+    }
+
+    /**
+     * Shows the drafts of this user. Those of another one are kept until that user comes back.
+     *
+     * @param {string} user
+     */
+    belongTo(user) {
+        if (user !== this.#user) {
+            if (this.#user !== undefined) {
+                this.keep();
+                this.all.clear();
+                this.secrets.clear();
+            }
+            this.#user = user;
+            this.#restore();
+        }
+    }
+
+    /** Keeps the drafts in this tab until their user has logged in again, except for secrets, and the place in the console. */
+    keep() {
+        const shown = [...this.all.values()].filter((draft) => !draft.masked);
+        const drafts = shown.map(({ name, value, base, masked, comment }) => ({ name, value, base, masked, comment }));
+        if (drafts.length) {
+            sessionStorage.setItem(KEPT + this.#user, JSON.stringify({ place: location.hash, drafts }));
+        }
+    }
+
+    #restore() {
+        const kept = sessionStorage.getItem(KEPT + this.#user);
+        if (kept) {
+            const { place, drafts } = JSON.parse(kept);
+            drafts.forEach((/** @type {Draft} */ draft) => this.all.set(draft.name, draft));
+            location.hash = place;
+            sessionStorage.removeItem(KEPT + this.#user);
+        }
+    }
+}
+
+/**
+ * A condition of a transaction: nobody has changed the property since.
+ *
+ * @param {string} name
+ * @param {number} revision 0 if the property did not exist
+ */
+function unchanged(name, revision) {
+    return revision === 0 ? { name, absent: true } : { name, revision };
+}
+
+/** @param {Draft[]} drafts */
+function transaction(drafts) {
+    return {
+        compare: drafts.map(({ name, base }) => unchanged(name, base)),
+        success: drafts.map(({ name, value }) => ({ name, value })),
+    };
+}
+
+/**
+ * The transaction that undoes changes, if nobody has changed their properties since.
+ *
+ * @param {Change[]} changes
+ * @param {number} revision in which they were made
+ * @param {string} [comment]
+ */
+export function undoing(changes, revision, comment) {
+    return {
+        compare: changes.map(({ name, type }) => unchanged(name, type === 'REMOVE' ? 0 : revision)),
+        success: changes.map(({ name, old }) => ({ name, value: old })),
+        comment,
+    };
+}
+
+/**
+ * @param {Draft} draft
+ * @param {import('../model/properties.js').Properties} properties
+ * @returns {Change}
+ */
+export function changeOf({ name, value, masked }, properties) {
+    const { revision, value: old } = properties.get(name);
+    const type = value === null ? 'REMOVE' : revision === 0 ? 'NEW' : 'UPDATE';
+    return { name, type, value, old, masked, deployed: properties.without(name) };
+}

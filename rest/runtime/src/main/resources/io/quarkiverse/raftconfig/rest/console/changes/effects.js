@@ -1,0 +1,115 @@
+import { html, nothing } from '../lit/lit-html.js';
+import { t } from '../language/texts.js';
+import { candidates } from '../model/applications.js';
+import { profiled } from '../model/names.js';
+import { visible } from '../widgets/hidden-characters.js';
+import { some } from '../widgets/labels.js';
+
+/**
+ * What a dry run has found out about changes.
+ *
+ * @typedef {object} Checked
+ * @property {string} name
+ * @property {string | null} value
+ * @property {boolean} [masked]
+ * @property {User[]} [usedBy]
+ * @property {{ name: string, value: string | null }[]} [hides] the shared properties behind an own one
+ * @property {{ elements: string[] }} [remaining] of its list, in the file of the application
+ * @property {boolean} [needsApproval]
+ * @property {boolean} [needsAdmin]
+ *
+ * @typedef {object} User an application that reads a name
+ * @property {string} application
+ * @property {string} [build] only if its builds differ
+ * @property {string} effect
+ * @property {string[]} [keptBy]
+ * @property {object} [shadowedBy]
+ */
+
+/**
+ * Which applications change, and who needs a restart. With one application, the page of the property says that.
+ *
+ * @param {import('../app.js').App} app
+ * @param {Checked[]} changes
+ */
+export function effects(app, changes) {
+    /** @type {Record<string, Set<string>>} */
+    const users = { live: new Set(), restart: new Set(), maybeRestart: new Set(), shadowed: new Set() };
+    const removed = new Set(changes.filter(({ value, masked }) => value === null && !masked).map(({ name }) => name));
+    for (const { name, usedBy = [] } of changes) {
+        for (const { application, build, effect, keptBy, shadowedBy } of usedBy) {
+            // The response to a removal does not say what overrides it.
+            const isShadowed = shadowedBy || (removed.has(name) && hasStrongerValue(app, application, name, removed));
+            const kind = isShadowed ? 'shadowed' : keptBy ? 'restart' : effect === 'live' ? 'live' : 'maybeRestart';
+            users[kind].add(build ? `${application} (${build})` : application);
+        }
+    }
+    users.restart.forEach((user) => users.maybeRestart.delete(user));
+    [...users.restart, ...users.maybeRestart].forEach((user) => users.live.delete(user));
+    const lines = Object.entries(users).filter(([, names]) => names.size);
+    const here = app.session.environment?.application.name;
+    const hasOthers = changes.some(({ usedBy }) => usedBy?.some(({ application }) => application !== here));
+    return lines.length && (hasOthers || app.choice.isShared)
+        ? html`<ul class="note effects">
+              ${lines.map(
+                  ([kind, names]) => html`<li>${t(`users.${kind}`)} <b translate="no">${visible(some([...names]))}</b></li>`,
+              )}
+          </ul>`
+        : nothing;
+}
+
+/**
+ * The shared values that the changes hide, and the elements of lists that they don't remove.
+ *
+ * @param {Checked[]} changes
+ */
+export function sideEffects(changes) {
+    const elements = [...new Set(changes.flatMap(({ remaining }) => remaining?.elements ?? []))];
+    const shown = (/** @type {{ name: string, value: string | null }} */ { name, value }) =>
+        value === null ? name : `${name} (${value})`;
+    return [
+        ...changes.flatMap(({ name, hides }) => (hides ? t('hides', { name, shared: some(hides.map(shown)) }) : [])),
+        ...(elements.length ? [t('remaining', { elements: some(elements) })] : []),
+    ];
+}
+
+/**
+ * @param {import('../app.js').App} app
+ * @param {string} application
+ * @param {string} name
+ * @param {Set<string>} removed by the same write
+ */
+function hasStrongerValue({ applications, properties }, application, name, removed) {
+    return applications.find(application)?.builds.every((build) => {
+        const names = candidates(build, profiled(name)[1]);
+        const stronger = names.slice(0, Math.max(0, names.indexOf(name)));
+        return stronger.some((other) => properties.get(other).revision > 0 && !removed.has(other));
+    });
+}
+
+/**
+ * Why changes become a proposal, and who can approve it.
+ *
+ * @param {import('../app.js').App} app
+ * @param {Checked[]} changes
+ */
+export function approvalNote({ session }, changes) {
+    const names = (/** @type {Checked[]} */ list) => [...new Set(list.map(({ name }) => name))];
+    const listed = names(changes.filter((change) => change.needsApproval));
+    const forAdmins = session.forAdmins(names(changes.filter((change) => change.needsAdmin)));
+    const n = names(changes).length;
+    return listed.length
+        ? html`<p class="note">${listed.length < n ? t('allWait', { n, names: some(listed) }) : t('needsApproval')}</p>
+              ${forAdmins.length ? html`<p class="conflict">${t('needsAdmin', { names: some(forAdmins) })}</p>` : nothing}`
+        : nothing;
+}
+
+/**
+ * @param {{ unchecked?: string[], partlyChecked?: string[] }} response
+ * @returns {string[]} which applications have not made all checks
+ */
+export function missingChecks({ unchecked, partlyChecked }) {
+    return Object.entries({ unchecked, partlyChecked }).flatMap(([text, names]) =>
+        names?.length ? t(text, { applications: some(names) }) : [],
+    );
+}

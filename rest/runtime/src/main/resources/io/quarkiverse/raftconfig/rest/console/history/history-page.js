@@ -1,0 +1,407 @@
+import { html, nothing } from '../lit/lit-html.js';
+import { repeat } from '../lit/directives/repeat.js';
+import { t } from '../language/texts.js';
+import { coversAll, isOpen } from '../model/names.js';
+import { address, addressOf } from '../navigation/address.js';
+import { Part } from '../part.js';
+import { changeList, planList } from '../widgets/change-list.js';
+import { afterPause } from '../widgets/forms.js';
+import { visible } from '../widgets/hidden-characters.js';
+import { author, links, person, triedMark, value } from '../widgets/labels.js';
+import { sides } from '../widgets/text-difference.js';
+import { day, time } from '../widgets/times.js';
+import { rollbackMark, rollbackOf } from './rollbacks.js';
+
+/**
+ * @typedef {import('../widgets/change-list.js').Change} Change
+ * @typedef {object} Revision
+ * @property {number} revision
+ * @property {string} by
+ * @property {string} at
+ * @property {string | null} comment
+ * @property {Change[]} changes
+ * @property {import('../widgets/change-list.js').PlanEvent[]} [plans] only in the history, not in the events of a watch
+ * @property {boolean} [byLeader] as `plans`
+ * @property {{ by: string, event: string, names: string[] }} [proposal] as `plans`
+ */
+
+const PAGE = 50;
+/** So many pages are searched at once for changes within the frame. */
+const PAGES_MAX = 10;
+const CHANGES_MAX = 10;
+const SEARCH_MILLIS = 250;
+
+/** All changes, the newest first; and any two revisions side by side. The route is `history/{prefix}/{from}..{to}`. */
+export class HistoryPage extends Part {
+    /** @type {Revision[]} */
+    #revisions = [];
+    /** @type {string | undefined} */
+    #next;
+    #loaded = false;
+    /** @type {Set<number>} the revisions that were tried first, as far as the node knows */
+    #tried = new Set();
+    /** Whether a watch has added revisions. Its events lack some fields. */
+    #isIncomplete = false;
+    /** The query of the last request. Responses to earlier ones are ignored. */
+    #asked = {};
+    /** Of the stored names. In the frame of an application, the user sees and types only the part after `%orders.`. */
+    #prefix = '';
+    #frame = '';
+    /** Whose changes are shown, and from which days. */
+    #filter = { by: '', since: '', until: '' };
+    /** @type {{ from: number, to: number, changes: Change[] | null } | null} */
+    #difference = null;
+    #search = afterPause((prefix) => {
+        if (this.app.route[0] === 'history') {
+            location.hash = address(['history', prefix]);
+        }
+    }, SEARCH_MILLIS);
+    #filtered = afterPause(() => this.#load(undefined), SEARCH_MILLIS);
+
+    /** The prefix that the address asks for. */
+    get #wanted() {
+        const { choice, frame, route } = this.app;
+        const [, typed = ''] = route;
+        // Users without the right to read all properties can only list those below a prefix.
+        return typed ? choice.ownPrefix + typed : (frame.prefixes[0] ?? '');
+    }
+
+    get #typed() {
+        return this.#prefix.slice(this.app.choice.ownPrefix.length);
+    }
+
+    /**
+     * The server has no prefix for the shared names, so its lists also have those of applications.
+     *
+     * @param {Revision[]} revisions
+     * @returns {Revision[]} with only what belongs to the frame
+     */
+    #framed(revisions) {
+        const { frame } = this.app;
+        const isInFrame = (/** @type {{ name: string }} */ { name }) => frame.covers(name);
+        return revisions.flatMap((made) => {
+            const changes = made.changes.filter(isInFrame);
+            const plans = made.plans?.filter(isInFrame);
+            const isProposal = made.proposal?.names.some((name) => frame.covers(name));
+            const isShown = !frame.name || changes.length || plans?.length || isProposal;
+            return isShown ? { ...made, changes, plans: plans?.length ? plans : undefined } : [];
+        });
+    }
+
+    enter() {
+        const { route, frame, properties, session } = this.app;
+        const [page, , range = ''] = route;
+        if (page !== 'history' || !properties.loaded || !frame.isReadable) {
+            return;
+        }
+        if (this.#wanted !== this.#prefix || frame.name !== this.#frame) {
+            this.#revisions = frame.name === this.#frame ? this.#revisions : [];
+            this.#prefix = this.#wanted;
+            this.#frame = frame.name;
+            this.#loaded = false;
+        }
+        const compared = /^(\d+)\.\.(\d+)$/.exec(range);
+        this.#difference = compared ? { from: Number(compared[1]), to: Number(compared[2]), changes: null } : null;
+        if (this.#difference) {
+            this.#compare(this.#difference);
+        }
+        // The watch of a team has no revisions without changes, such as a new plan.
+        if (!this.#loaded || !session.may('read', '')) {
+            this.#load(undefined);
+        }
+    }
+
+    /** Reads the list again when it is next shown, or now. */
+    reload() {
+        this.#loaded = false;
+        this.enter();
+    }
+
+    /** @param {Revision} made */
+    add(made) {
+        if (this.#concernsPlans(made)) {
+            // A watch does not say what has happened to plans.
+            this.reload();
+            return;
+        }
+        const changes = made.changes.filter(({ name }) => name.startsWith(this.#prefix) && this.app.frame.covers(name));
+        const { by, until } = this.#filter;
+        const isShown = made.by.toLowerCase().includes(by.toLowerCase()) && !until;
+        // The list of another frame is read again when it is next shown.
+        this.#loaded &&= this.#frame === this.app.frame.name;
+        if (this.#loaded && isShown && changes.length && made.revision > (this.#revisions[0]?.revision ?? 0)) {
+            this.#revisions.unshift({ ...made, changes });
+            this.#isIncomplete = true;
+        }
+    }
+
+    /** Completes the revisions that a watch has added. */
+    async refresh() {
+        if (this.#wanted !== this.#prefix) {
+            this.enter();
+        } else if (this.#isIncomplete) {
+            this.#isIncomplete = false;
+            const asked = this.#asked;
+            const page = await this.app.api.get('revisions', { query: { ...asked, after: undefined } });
+            if (asked === this.#asked) {
+                const whole = new Map(this.#framed(page.revisions).map((made) => [made.revision, made]));
+                this.#revisions = this.#revisions.map((made) => whole.get(made.revision) ?? made);
+                this.#tried = new Set([...this.#tried, ...(page.tried ?? [])]);
+            }
+        }
+    }
+
+    /**
+     * The plans are read only now and then, so those in this list count too.
+     *
+     * @param {Revision} made
+     */
+    #concernsPlans({ changes }) {
+        const events = this.#revisions.toReversed().flatMap((it) => it.plans ?? []);
+        const newest = new Map(events.map((it) => [it.name, it.event]));
+        const isPlanned = (/** @type {string} */ name) =>
+            this.app.properties.planned.has(name) || newest.get(name) === 'PLANNED';
+        return changes.length === 0 || changes.some(({ name }) => isPlanned(name));
+    }
+
+    /**
+     * @param {string | undefined} after
+     * @param {number} [pages] how many have been read without a revision to show
+     */
+    async #load(after, pages = 0) {
+        const query = {
+            prefix: this.#prefix,
+            by: this.#filter.by,
+            since: midnight(this.#filter.since, 0),
+            until: midnight(this.#filter.until, 1),
+            limit: PAGE,
+            after,
+            consistency: 'local',
+            minRevision: this.app.properties.revision || undefined,
+        };
+        this.#asked = query;
+        try {
+            const page = await this.app.api.get('revisions', { query });
+            if (this.#asked !== query) {
+                return;
+            }
+            const found = this.#framed(page.revisions);
+            this.#revisions = after ? [...this.#revisions, ...found] : found;
+            this.#next = page.next;
+            this.#tried = new Set([...(after ? this.#tried : []), ...(page.tried ?? [])]);
+            this.#loaded = true;
+            if (page.revision < this.app.properties.revision && !after) {
+                // There was a change in the meantime.
+                await this.#load(undefined);
+            } else if (found.length === 0 && page.next && pages < PAGES_MAX) {
+                await this.#load(page.next, pages + 1);
+            }
+        } catch (failure) {
+            this.app.failed(failure);
+        }
+        this.app.update();
+    }
+
+    /** @param {{ from: number, to: number, changes: Change[] | null }} difference */
+    async #compare(difference) {
+        try {
+            const { consistency } = this.app.session;
+            const query = { from: difference.from, to: difference.to, prefix: this.#prefix, consistency };
+            const { changes } = await this.app.api.get('diff', { query });
+            difference.changes = changes.filter((/** @type {Change} */ { name }) => this.app.frame.covers(name));
+        } catch (failure) {
+            difference.changes = [];
+            this.app.failed(failure);
+        }
+        this.app.update();
+    }
+
+    render() {
+        /** @type {Map<string, Revision[]>} */
+        const byDay = Map.groupBy(this.#revisions, (made) => day(made.at));
+        return html`<section class="page">
+            <div class="tools">
+                <input
+                    type="search"
+                    aria-label=${t('prefix')}
+                    placeholder=${t('prefixHint')}
+                    .value=${this.#typed}
+                    @input=${(/** @type {any} */ event) => this.#search(event.target.value)}
+                />
+                ${this.#prefixes()} ${this.#filters()}
+            </div>
+            <div class="tools">${this.#range()}</div>
+            ${this.#difference ? this.#sideBySide(this.#difference) : nothing}
+            ${this.#loaded && this.#revisions.length === 0 && !this.#next
+                ? html`<p class="notice">${t('noChanges')}</p>`
+                : nothing}
+            ${this.#difference
+                ? nothing
+                : [...byDay].map(
+                      ([name, made]) =>
+                          html`<h2>${name}</h2>
+                              <ol class="timeline">
+                                  ${repeat(
+                                      made,
+                                      (it) => it.revision,
+                                      (it) => this.#entry(it),
+                                  )}
+                              </ol>`,
+                  )}
+            ${this.#next && !this.#difference
+                ? html`<button @click=${() => this.#load(this.#next)}>${t('older')}</button>`
+                : nothing}
+        </section>`;
+    }
+
+    #filters() {
+        const set = (/** @type {'by' | 'since' | 'until'} */ name) => (/** @type {any} */ event) => {
+            this.#filter[name] = event.target.value;
+            this.#filtered('');
+        };
+        return html`<input aria-label=${t('by')} placeholder=${t('byHint')} @input=${set('by')} />
+            <label>${t('since')} <input type="date" @change=${set('since')} /></label>
+            <label>${t('untilDay')} <input type="date" @change=${set('until')} /></label>`;
+    }
+
+    /** Where a user can look whose rights no single list covers. One for `fees` is for `fees`, `fees[` and `fees.`. */
+    #prefixes() {
+        const { choice, frame, session } = this.app;
+        const names = session.caller.readable.filter((name) => isOpen(name) && frame.covers(name));
+        const prefixes = [...names.map((name) => `${name}[`), ...frame.prefixes];
+        return prefixes.length < 2 || choice.ownPrefix
+            ? nothing
+            : html`${names.map((name) => html`<a translate="no" href=${addressOf(name)}>${name}</a>`)}
+              ${prefixes.map((prefix) => html`<a href=${address(['history', prefix])}>${prefix}</a>`)}`;
+    }
+
+    #range() {
+        const newest = this.app.properties.revision;
+        const { from = Math.max(0, newest - 1), to = newest } = this.#difference ?? {};
+        const submit = (/** @type {SubmitEvent} */ event) => {
+            event.preventDefault();
+            const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
+            location.hash = address(['history', this.#typed, `${form.get('from')}..${form.get('to')}`]);
+        };
+        return html`<form class="range" @submit=${submit}>
+            <label
+                >${t('compareFrom')}
+                <input name="from" type="number" min="0" max=${newest} required .defaultValue=${String(from)}
+            /></label>
+            <label
+                >${t('compareTo')} <input name="to" type="number" min="0" max=${newest} required .defaultValue=${String(to)}
+            /></label>
+            <button>${t('compare')}</button>
+        </form>`;
+    }
+
+    /** @param {{ from: number, to: number, changes: Change[] | null }} difference */
+    #sideBySide({ from, to, changes }) {
+        return html`<h2>${t('differences', { from, to })}</h2>
+            <a href=${address(['history', this.#typed])}>← ${t('allChanges')}</a>
+            ${changes === null
+                ? html`<p class="muted">${t('loading')}</p>`
+                : changes.length === 0
+                  ? html`<p class="notice">${t('nothingDiffers')}</p>`
+                  : html`<table class="sides">
+                        <thead>
+                            <tr>
+                                <th>${t('name')}</th>
+                                <th>${t('revision', { revision: from })}</th>
+                                <th>${t('revision', { revision: to })}</th>
+                            </tr>
+                        </thead>
+                        <tbody>
+                            ${changes.map(side)}
+                        </tbody>
+                    </table>`}`;
+    }
+
+    /** It can change every property that the list is about. */
+    #mayGoBack() {
+        return this.app.session.caller.writable.some((prefix) => coversAll(prefix, this.#prefix));
+    }
+
+    /** @param {Revision} made */
+    #entry(made) {
+        const { revision, proposal } = made;
+        // After a stop of all nodes, the leader stores plans again, with the time that is left.
+        const isResumed = made.byLeader && made.plans?.every(({ event }) => event === 'PLANNED');
+        const plans = isResumed
+            ? made.plans?.map((plan) => ({ ...plan, event: /** @type {const} */ ('RESUMED') }))
+            : made.plans;
+        const { properties } = this.app;
+        // Only the latest changes can have an end, so the lists of most revisions stay as they are.
+        const isEnding = !plans && made.changes.some(({ name }) => properties.endOf(name, revision));
+        const changes = isEnding
+            ? made.changes.map((it) => ({ ...it, ends: properties.endOf(it.name, revision) }))
+            : made.changes;
+        const newest = this.app.properties.revision;
+        const rollback = rollbackOf(made.comment);
+        // The comment of a revision that drops plans only repeats their reason.
+        const comment = plans?.some((it) => it.reason) ? null : (rollback ?? made).comment;
+        return html`<li class=${rollback ? 'rollback' : ''}>
+            <p class="head">
+                <b>${author(made)}</b> ${time(made.at)} ${triedMark(this.#tried.has(revision))} ${rollbackMark(rollback)}
+                <span class="muted">${t('revision', { revision })}</span>
+            </p>
+            ${comment ? html`<p><q>${visible(comment)}</q></p>` : nothing}
+            ${changes.length ? changeList(changes, CHANGES_MAX) : nothing} ${plans ? planList(plans, CHANGES_MAX) : nothing}
+            ${changes.length || plans ? nothing : proposalLine(proposal)}
+            ${made.changes.length && made.changes.every(({ name }) => this.app.session.may('write', name))
+                ? html`<p class="actions">
+                      <button
+                          class="small"
+                          ?disabled=${!this.app.session.canWrite}
+                          @click=${() => this.app.rollbacks.undo(made)}
+                      >
+                          ${t('undoThis')}
+                      </button>
+                      ${revision < newest && this.#mayGoBack()
+                          ? html`<button
+                                class="small"
+                                ?disabled=${!this.app.session.canWrite}
+                                @click=${() => this.app.rollbacks.goBack(revision, this.#prefix)}
+                            >
+                                ${t('backHere')}
+                            </button>`
+                          : nothing}
+                      ${revision < newest
+                          ? html`<a href=${address(['history', this.#typed, `${revision}..${newest}`])}>${t('compareNow')}</a>`
+                          : nothing}
+                  </p>`
+                : nothing}
+        </li>`;
+    }
+}
+
+/**
+ * @param {string} day such as `2026-12-24`; empty for none
+ * @param {number} daysLater
+ * @returns {string | undefined} when that day begins here, or a later one
+ */
+function midnight(day, daysLater) {
+    const date = new Date(`${day}T00:00`);
+    date.setDate(date.getDate() + daysLater);
+    return day ? date.toISOString() : undefined;
+}
+
+/** @param {Revision['proposal']} proposal missing for a token, and if the node has an earlier version */
+function proposalLine(proposal) {
+    return proposal
+        ? html`<p>${t(`proposal.${proposal.event}`, { by: person(proposal.by) })} ${links(proposal.names)}</p>`
+        : html`<p class="muted">${t('noPropertyChanged')}</p>`;
+}
+
+/** @param {Change} change */
+function side({ name, type, value: now, old, masked }) {
+    const cell = (/** @type {unknown} */ content, /** @type {boolean} */ exists) =>
+        html`<td>${exists ? content : html`<span class="muted">${t('notSet')}</span>`}</td>`;
+    const [before, after] = old && now && !masked ? sides(old, now) : [value(old, masked), value(now, masked)];
+    return html`<tr>
+        <th scope="row">
+            <a translate="no" href=${addressOf(name)}>${name}</a>
+        </th>
+        ${cell(before, type !== 'NEW')} ${cell(after, type !== 'REMOVE')}
+    </tr>`;
+}

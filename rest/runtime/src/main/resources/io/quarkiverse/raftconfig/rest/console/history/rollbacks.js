@@ -1,0 +1,176 @@
+import { html, nothing } from '../lit/lit-html.js';
+import { Problem } from '../api/client.js';
+import { undoing } from '../changes/drafts.js';
+import { missingChecks } from '../changes/effects.js';
+import { make } from '../changes/writes.js';
+import { t } from '../language/texts.js';
+import { Part } from '../part.js';
+import { visible } from '../widgets/hidden-characters.js';
+import { problem, some } from '../widgets/labels.js';
+
+/**
+ * @typedef {import('../widgets/change-list.js').Change} Change
+ * @typedef {Pick<import('../changes/review-dialog.js').Plan, 'title' | 'action' | 'comment'>} Wording
+ */
+
+/** The store marks a rollback only in its comment. The server may put an approval or an exemption in front. */
+const MARK = 'Rollback to revision ';
+const MARKED = new RegExp(`^((?:proposed by .*?: |without approval: |without a trial: )*)${MARK}(\\d+)(?:: (.*))?$`, 's');
+
+/**
+ * @param {string | null} comment of a revision
+ * @returns {{ toRevision: number, comment: string } | undefined} with the rest of the comment; undefined for another change
+ */
+export function rollbackOf(comment) {
+    const [, before, revision, why] = MARKED.exec(comment ?? '') ?? [];
+    return revision ? { toRevision: Number(revision), comment: why ? before + why : before.slice(0, -2) } : undefined;
+}
+
+/** @param {ReturnType<typeof rollbackOf>} rollback */
+export function rollbackMark(rollback) {
+    return rollback ? html`<span class="changed">${t('rolledBack', { revision: rollback.toRevision })}</span>` : nothing;
+}
+
+/** The dialogs that undo a revision, or go back to one. Each begins with a dry run, and says what will happen. */
+export class Rollbacks extends Part {
+    /**
+     * Undoes one revision within the frame. What was changed again since then stays as it is.
+     *
+     * @param {import('./history-page.js').Revision} made
+     */
+    async undo({ revision, changes: all }) {
+        const { api, choice, frame, properties, session } = this.app;
+        const changes = all.filter(({ name }) => frame.covers(name));
+        const undoable = changes.filter(
+            ({ name, type, masked }) => !masked && properties.get(name).revision === (type === 'REMOVE' ? 0 : revision),
+        );
+        const left = changes.length - undoable.length;
+        const wording = { title: t('undoTitle', { revision }), action: t('undo'), comment: t('undoOf', { revision }) };
+        const prefixes = choice.ownPrefix ? [choice.ownPrefix] : session.caller.write;
+        const prefix = prefixes.find((start) => undoable.every(({ name }) => name.startsWith(start)));
+        const asRollback =
+            !left && prefix !== undefined && revision === properties.revision
+                ? () => this.#rollBack({ toRevision: revision - 1, prefix }, wording, `"${revision}"`)
+                : undefined;
+        let preview;
+        let rejection = '';
+        try {
+            const options = { query: { dryRun: true }, body: undoing(undoable, revision) };
+            [preview] = undoable.length
+                ? await Promise.all([api.ask('POST', 'transactions', options), this.app.plans.read()])
+                : [];
+        } catch (failure) {
+            // A large revision, such as an import, exceeds the limits of a write. They don't apply to a rollback.
+            if (failure instanceof Problem && failure.status === 413 && asRollback) {
+                return asRollback();
+            } else if (!(failure instanceof Problem)) {
+                return this.app.failed(failure);
+            }
+            rejection = this.app.explain(failure);
+        }
+        /** @type {import('../changes/effects.js').Checked[]} */
+        const checked = preview?.changes ?? [];
+        const needsApproval = checked.some((change) => change.needsApproval);
+        if (needsApproval && preview.startProblems && asRollback) {
+            // Any other proposal that prevents the start is rejected.
+            return asRollback();
+        }
+        this.app.review.open({
+            ...wording,
+            note: [left ? html`<p class="note">${t('undoLeft', { n: left })}</p>` : nothing, warnings(preview ?? {})],
+            conflicts: rejection ? [problem(rejection)] : [],
+            changes: undoable.map((change) => ({ ...inverse(change), deployed: properties.without(change.name) })),
+            checked,
+            apply: async (comment, options) => {
+                const done = await make(this.app, undoing(undoable, revision, comment), options, needsApproval);
+                return done.succeeded ? this.app.done(done) : t('changedSince');
+            },
+        });
+    }
+
+    /**
+     * @param {number} toRevision
+     * @param {string} prefix of the properties that go back
+     */
+    goBack(toRevision, prefix) {
+        return this.#rollBack({ toRevision, prefix }, { title: t('backTitle', { revision: toRevision }), action: t('back') });
+    }
+
+    /**
+     * @param {{ toRevision: number, prefix: string }} target
+     * @param {Wording} wording
+     * @param {string} [eTag] the state that the store must have; by default the present one
+     */
+    async #rollBack(target, wording, eTag) {
+        const { api, frame, properties } = this.app;
+        try {
+            const seen = await (eTag ? this.app.renewed(eTag) : this.app.storeETag());
+            const headers = { 'If-Match': seen };
+            const dryRun = api.ask('POST', 'rollbacks', { query: { dryRun: true }, body: target, headers });
+            const [preview] = await Promise.all([dryRun, this.app.plans.read()]);
+            const changes = [
+                ...preview.changes.map((/** @type {Change} */ change) => ({
+                    ...change,
+                    deployed: properties.without(change.name),
+                })),
+                ...(preview.plans ?? []).map(changeOfPlan),
+            ];
+            const objection = frame.objection(changes);
+            this.app.review.open({
+                ...wording,
+                note: warnings(preview),
+                conflicts: objection ? [problem(`${objection} ${t('narrowRollback')}`)] : [],
+                changes,
+                checked: changes,
+                apply: async (why, { skipsApproval }) => {
+                    const query = { approval: skipsApproval ? 'none' : undefined };
+                    // Without a reason, the server writes the same words.
+                    const body = { ...target, comment: why && `${MARK}${target.toRevision}: ${why}` };
+                    const current = { 'If-Match': await this.app.renewed(seen) };
+                    await this.app.done(await api.write('POST', 'rollbacks', { query, body, headers: current }));
+                    this.app.plans.read().catch(() => {}); // They are read again soon.
+                },
+            });
+        } catch (failure) {
+            this.app.failed(failure);
+        }
+    }
+}
+
+/**
+ * @param {object} preview
+ * @param {{ name: string, message: string }[]} [preview.startProblems]
+ * @param {import('../widgets/change-list.js').PlanEvent[]} [preview.plans]
+ * @param {string[]} [preview.unchecked]
+ * @param {string[]} [preview.partlyChecked]
+ */
+export function warnings({ startProblems, plans = [], ...checks }) {
+    const restored = plans.filter(({ event }) => event === 'PLANNED').map(({ name }) => name);
+    return html`${startProblems
+        ? html`<div class="conflict" role="alert">
+              <p><b>${t('startProblems')}</b></p>
+              ${startProblems.map(({ name, message }) => html`<p><code translate="no">${name}</code> ${visible(message)}</p>`)}
+          </div>`
+        : nothing}
+    ${restored.length
+        ? html`<p class="conflict">${t('restoresPlans', { n: restored.length, names: some(restored) })}</p>`
+        : nothing}
+    ${missingChecks(checks).map((text) => html`<p class="note">${text}</p>`)}`;
+}
+
+/**
+ * @param {import('../widgets/change-list.js').PlanEvent} planned
+ * @returns {Change}
+ */
+function changeOfPlan(planned) {
+    return { ...planned, type: planned.event === 'PLANNED' ? 'NEW' : 'REMOVE', old: null, planned };
+}
+
+/**
+ * @param {Change} change
+ * @returns {Change}
+ */
+function inverse({ name, type, value, old }) {
+    const undone = type === 'NEW' ? 'REMOVE' : type === 'REMOVE' ? 'NEW' : 'UPDATE';
+    return { name, type: undone, value: old, old: value };
+}

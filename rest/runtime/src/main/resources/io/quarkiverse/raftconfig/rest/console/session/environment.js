@@ -1,0 +1,69 @@
+import { html, nothing } from '../lit/lit-html.js';
+import { t } from '../language/texts.js';
+
+/**
+ * @typedef {object} Environment what this page changes
+ * @property {{ name: string, profiles: string[], color: string | null }} application
+ * @property {string | null} clusterId
+ */
+
+/**
+ * Without the name of the application, which is the profile of its own properties.
+ *
+ * @param {Environment['application']} application
+ */
+function otherProfiles({ name, profiles }) {
+    return profiles.filter((it) => it !== name).join(', ');
+}
+
+/** @param {Environment} environment */
+export function badge({ application, clusterId }) {
+    return html`<p class="environment" translate="no">
+        <b>${otherProfiles(application)}</b> ${application.name}
+        ${clusterId ? html`<span title=${clusterId}>${t('clusterIs', { id: clusterId.slice(0, 8) })}</span>` : ''}
+    </p>`;
+}
+
+/**
+ * @param {Environment} environment
+ * @param {string} [name] of the application in the frame
+ */
+export function tabTitle({ application }, name = application.name) {
+    return `${otherProfiles(application)} · ${name} – ${t('title')}`;
+}
+
+/**
+ * Scripts may set styles, while the page allows none in its text.
+ *
+ * @param {Element | undefined} element
+ * @param {Environment | undefined} environment
+ */
+export function paint(element, environment) {
+    const color = environment?.application.color;
+    if (element instanceof HTMLElement && color && CSS.supports('color', color)) {
+        element.style.setProperty('--environment', color);
+    }
+}
+
+/** @param {any} status undefined if it is not known yet, null if no node answers */
+export function banner(status) {
+    const missing = whatIsMissing(status);
+    return missing ? html`<p class="banner" role="alert">${t(missing)}</p>` : nothing;
+}
+
+/**
+ * Why nothing can be changed at the moment.
+ *
+ * @param {any} status as in {@link banner}
+ * @returns {string | undefined} the name of a text
+ */
+export function whatIsMissing(status) {
+    if (status === undefined) {
+        return undefined;
+    } else if (status === null) {
+        return 'noNode';
+    } else if (status.role === 'OBSERVER') {
+        return status.caughtUp ? undefined : 'noMember';
+    }
+    return status.leader ? undefined : 'noLeader';
+}

@@ -1,0 +1,146 @@
+import { html, nothing, render } from '../lit/lit-html.js';
+import { t } from '../language/texts.js';
+import { byName } from '../model/names.js';
+import { addressOf } from '../navigation/address.js';
+import { visible } from './hidden-characters.js';
+import { value } from './labels.js';
+import { compared } from './text-difference.js';
+import { dateTime } from './times.js';
+
+/**
+ * @typedef {object} Change
+ * @property {string} name
+ * @property {'NEW' | 'UPDATE' | 'REMOVE'} type
+ * @property {string | null} value
+ * @property {string | null} old
+ * @property {boolean} [masked]
+ * @property {import('../properties/member-uses.js').Other} [deployed] what the application uses if nothing is stored
+ * @property {import('../model/properties.js').Planned} [planned] the plan that a proposal would cancel, or bring back if it is NEW
+ * @property {string} [ends] when it ends by itself
+ *
+ * @typedef {import('../model/properties.js').Planned & { event: PlanEventType, reason?: string }} PlanEvent
+ * @typedef {'PLANNED' | 'MADE' | 'CANCELLED' | 'DROPPED' | 'RESUMED'} PlanEventType what a revision has done to a plan
+ */
+
+/** @type {Record<string, string>} */
+const SIGNS = { NEW: '+', UPDATE: '~', REMOVE: '−' };
+
+/**
+ * What will happen when.
+ *
+ * @param {Pick<import('../model/properties.js').Planned, 'kind' | 'value' | 'masked' | 'at' | 'until'>} planned
+ * @param {import('../properties/member-uses.js').Other} [deployed] what the application uses after a removal
+ */
+export function plan({ kind, value: text, masked, at, until }, deployed) {
+    const begin = dateTime(at);
+    const isRemoval = text === null && !masked;
+    const next = !isRemoval ? { value: text, masked } : kind === 'END' ? deployed : undefined;
+    return html`${next
+        ? html`${t(`plan.${kind}`, { at: begin })} ${value(next.value ?? null, next.masked)}`
+        : t('planRemoves', { at: begin })}
+    ${until ? t('planUntil', { until: dateTime(until) }) : nothing}`;
+}
+
+/**
+ * What was or will be changed, with the old and the new values.
+ *
+ * @param {Change[]} changes
+ * @param {number} [max] how many are shown
+ */
+export function changeList(changes, max = 200) {
+    return list(changes, max, line);
+}
+
+/**
+ * @template {{ name: string }} T
+ * @param {T[]} changes
+ * @param {number} max
+ * @param {(change: T) => unknown} asLine
+ */
+function list(changes, max, asLine) {
+    const left = sorted(changes).slice(max);
+    // They may be thousands, so they are only there when the user wants to see them.
+    const open = (/** @type {any} */ { target }) => target.open && render(left.map(asLine), target.querySelector('ul'));
+    return html`<ul class="changes">
+        ${sorted(changes).slice(0, max).map(asLine)}
+        ${left.length
+            ? html`<li>
+                  <details @toggle=${open}>
+                      <summary class="muted">${t('more', { n: left.length })}</summary>
+                      <ul class="changes"></ul>
+                  </details>
+              </li>`
+            : nothing}
+    </ul>`;
+}
+
+/** @type {WeakMap<object, any[]>} by name */
+const SORTED = new WeakMap();
+
+/**
+ * Sorts a list only once: a history may have thousands of changes, and is shown again with each update of the page.
+ *
+ * @template {{ name: string }} T
+ * @param {T[]} changes
+ * @returns {T[]}
+ */
+function sorted(changes) {
+    const lines = SORTED.get(changes) ?? byName(changes);
+    SORTED.set(changes, lines);
+    return lines;
+}
+
+/** @param {Change} change */
+function line(change) {
+    return html`<li class=${change.type.toLowerCase()}>
+        <span class="sign" role="img" aria-label=${t(`change.${change.type}`)}>${SIGNS[change.type]}</span>
+        <a translate="no" href=${addressOf(change.name)}>${change.name}</a>
+        <span class="difference">${change.planned ? proposedPlan(change.type, change.planned) : difference(change)}</span>
+        ${change.ends ? html`<span class="muted">${t('planUntil', { until: dateTime(change.ends) })}</span>` : nothing}
+    </li>`;
+}
+
+/**
+ * @param {Change['type']} type
+ * @param {import('../model/properties.js').Planned} planned
+ */
+function proposedPlan(type, planned) {
+    return html`${t('planned')}: ${type === 'REMOVE' ? html`<del>${plan(planned)}</del>` : plan(planned)}`;
+}
+
+/**
+ * What a revision has planned, made as planned, cancelled or dropped.
+ *
+ * @param {PlanEvent[]} events
+ * @param {number} max how many are shown
+ */
+export function planList(events, max) {
+    return list(events, max, planLine);
+}
+
+/** @param {PlanEvent} item */
+function planLine(item) {
+    const { name, event, reason: why } = item;
+    // The value that a plan has set is among the changes of that revision.
+    const text =
+        event === 'MADE' ? nothing : event === 'PLANNED' || event === 'RESUMED' ? plan(item) : html`<del>${plan(item)}</del>`;
+    return html`<li>
+        <span class="sign" aria-hidden="true">◷</span>
+        <a translate="no" href=${addressOf(name)}>${name}</a>
+        <span>${t(`event.${event}`)} ${text}</span>
+        ${why ? html`<p class="note dropped">${visible(why)}</p>` : nothing}
+    </li>`;
+}
+
+/** @param {Change} change */
+function difference({ type, value: text, old, masked, deployed }) {
+    const fallback = deployed && { text: deployed.value ?? null, masked: deployed.masked };
+    const before = type === 'NEW' ? fallback : { text: old, masked };
+    const after = type === 'REMOVE' ? fallback : { text, masked };
+    if (before?.text && after?.text && !before.masked && !after.masked) {
+        return compared(before.text, after.text);
+    }
+    return html`${before ? html`<del>${value(before.text, before.masked)}</del>` : nothing}
+    ${before && after ? html`<span aria-hidden="true">→</span>` : nothing}
+    ${after ? html`<ins>${value(after.text, after.masked)}</ins>` : nothing}`;
+}
