@@ -1,0 +1,22 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { formatOf } from 'console/files/file-formats.js';
+
+const format = (name, content = '') => formatOf(new File([content], name));
+
+test('the last known ending of the name decides the format', async () => {
+    assert.equal(await format('application.YML.txt', 'a=b'), 'yaml');
+    assert.equal(await format('shop.json.properties.bak'), 'properties');
+});
+
+test('without such an ending, the first line that is not a comment decides', async () => {
+    assert.equal(await format('config', '# a: b\n\nurl=http://shop'), 'properties');
+    assert.equal(await format('config', '---\nshop:\n  banner: a=b'), 'yaml');
+    assert.equal(await format('config', ' {"a": 1}'), 'json');
+    assert.equal(await format('config', Buffer.from('\ufeffa=b', 'utf16le')), 'properties');
+});
+
+test('prose and binary files have no format', async () => {
+    assert.equal(await format('notes.txt', 'Call the bank'), undefined);
+    assert.equal(await format('shop.backup', 'a=b\0'), undefined);
+});

@@ -1,0 +1,10 @@
+const SCRIPTS = new URL(
+    '../../../../../rest/runtime/src/main/resources/io/quarkiverse/raftconfig/rest/console/',
+    import.meta.url,
+);
+
+/** A hook of Node.js: `console/model/names.js` is that script of the console, and it is a module, as it is for a browser. */
+export async function resolve(specifier, context, next) {
+    const found = await next(specifier.replace(/^console\//, SCRIPTS.href), context);
+    return found.url.startsWith(SCRIPTS.href) ? { ...found, format: 'module' } : found;
+}
