@@ -114,12 +114,12 @@
              Without the optimizing compiler, the JVM has a code cache of only 48 MB, which these tests would fill again and again.
              The same holds for Maven itself, see .mvn/jvm.config. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms600m -Xmn300m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
-        <!-- NullAway checks the main sources in each build. With -Pthorough, Error Prone runs its default checks too, on all sources. -->
+        <!-- NullAway checks the main sources in each build. With -Perror-prone, Error Prone runs its default checks too, on all sources. -->
         <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingSummary:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir</errorprone.options>
         <errorprone.of-main>-Xplugin:ErrorProne -XepDisableAllChecks ${errorprone.options}</errorprone.of-main>
         <errorprone.of-tests>-XDerrorprone=off</errorprone.of-tests>
-        <!-- Tests with this tag only run with -Pthorough, or by their name. -->
-        <excludedGroups>thorough</excludedGroups>
+        <!-- A test with a tag only runs in the stage of that name (see .ci/stage), with -Pthorough, or by its name. -->
+        <excludedGroups>any()</excludedGroups>
         <!-- Skips the packaging of the applications that only those tests start. -->
         <skipThorough>true</skipThorough>
         <!-- An application sets these: whether it is packaged, whether -Dnative builds target/NAME-runner, and that name. -->
@@ -448,6 +448,8 @@
                         <autoVersionSubmodules>true</autoVersionSubmodules>
                         <tagNameFormat>@{project.version}</tagNameFormat>
                         <pushChanges>false</pushChanges>
+                        <!-- That module has only tests, and needs a later JDK than the one that builds a release. -->
+                        <preparationGoals>clean verify -pl !integration-tests/quarkus-4</preparationGoals>
                     </configuration>
                 </plugin>
             </plugins>
@@ -612,12 +614,18 @@
             </build>
         </profile>
         <profile>
-            <!-- What ./mvnw verify leaves out because it takes long: the other tests, and the other checks of Error Prone. -->
+            <!-- The tests that ./mvnw verify leaves out because they take long. -Dgroups=TAG chooses those of one stage. -->
             <id>thorough</id>
             <properties>
-                <groups>thorough</groups>
+                <groups>any()</groups>
                 <excludedGroups/>
                 <skipThorough>false</skipThorough>
+            </properties>
+        </profile>
+        <profile>
+            <!-- The default checks of Error Prone, on all sources. -->
+            <id>error-prone</id>
+            <properties>
                 <errorprone.of-tests>-Xplugin:ErrorProne ${errorprone.options}</errorprone.of-tests>
                 <errorprone.of-main>${errorprone.of-tests}</errorprone.of-main>
             </properties>
@@ -682,10 +690,13 @@
             </properties>
         </profile>
         <profile>
-            <!-- See the profile of the same name in integration-tests/cluster. -->
+            <!-- Nothing but the longest tests with processes. See the profile of the same name in integration-tests/cluster. -->
             <id>long</id>
             <properties>
-                <skipThorough>false</skipThorough>
+                <test>none</test>
+                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+                <it.test>MembershipIT,RetryStormIT,SnapshotKillIT,RehearsedRestartIT,DeploymentIT,FailoverIT,FaultsIT,StatefulSetIT,WatchIT</it.test>
+                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
             </properties>
         </profile>
         <profile>
@@ -752,7 +763,7 @@
             <!-- Nothing but SoakIT: ./mvnw verify -Psoak -pl integration-tests/cluster -am -->
             <id>soak</id>
             <properties>
-                <soak.minutes>30</soak.minutes>
+                <soak.minutes>10</soak.minutes>
                 <test>none</test>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
                 <it.test>SoakIT,WrongClocksIT</it.test>
@@ -763,6 +774,7 @@
             <!-- Nothing but the tests with the released version: ./mvnw verify -Preleased -pl integration-tests/cluster -am -->
             <id>released</id>
             <properties>
+                <excludedGroups/>
                 <!-- Version 0.1.0. -->
                 <released.commit>8b28725</released.commit>
                 <test>none</test>

@@ -101,5 +101,21 @@
                 <module>quarkus-4</module>
             </modules>
         </profile>
+        <profile>
+            <!-- The workflow of Quarkiverse sets this property. release:prepare only sets the version of modules that it sees. -->
+            <id>prepare-release</id>
+            <activation>
+                <property>
+                    <name>prepareRelease</name>
+                </property>
+            </activation>
+            <modules>
+                <module>ledger</module>
+                <module>payments</module>
+                <module>spring-boot</module>
+                <module>plain-quarkus</module>
+                <module>quarkus-4</module>
+            </modules>
+        </profile>
     </profiles>
 </project>

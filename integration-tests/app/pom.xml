@@ -109,7 +109,7 @@
             <!-- The next version of the shop, for FailedStartIT: it requires more configuration. -->
             <id>thorough</id>
             <properties>
-                <!-- These lack the tag, but Quarkus would build their application before JUnit reads the tags. -->
+                <!-- These have no tag, but Quarkus would build their application before JUnit reads the tags. -->
                 <surefire.excludes>**/ShopTest.java,**/DiscountTest.java</surefire.excludes>
             </properties>
             <build>

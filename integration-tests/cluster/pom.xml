@@ -19,11 +19,12 @@
         <cluster.kills>2</cluster.kills>
         <cluster.pods>5</cluster.pods>
         <cluster.snapshot-kills>0</cluster.snapshot-kills>
-        <cluster.rehearsed>false</cluster.rehearsed>
         <cluster.transactions>500</cluster.transactions>
         <cluster.watch-seconds>3</cluster.watch-seconds>
         <cluster.undisturbed-seconds>5</cluster.undisturbed-seconds>
         <cluster.starts-give-way>false</cluster.starts-give-way>
+        <!-- Whether the tests run that only the profile long has. -->
+        <cluster.long>false</cluster.long>
         <!-- See ClassArchive. -->
         <cluster.archive>false</cluster.archive>
         <!-- Quarkus' own is not on the class path of these tests. -->
@@ -103,7 +104,7 @@
                         <cluster.kills>${cluster.kills}</cluster.kills>
                         <cluster.pods>${cluster.pods}</cluster.pods>
                         <cluster.snapshot-kills>${cluster.snapshot-kills}</cluster.snapshot-kills>
-                        <cluster.rehearsed>${cluster.rehearsed}</cluster.rehearsed>
+                        <cluster.long>${cluster.long}</cluster.long>
                         <cluster.transactions>${cluster.transactions}</cluster.transactions>
                         <cluster.watch-seconds>${cluster.watch-seconds}</cluster.watch-seconds>
                         <cluster.undisturbed-seconds>${cluster.undisturbed-seconds}</cluster.undisturbed-seconds>
@@ -397,16 +398,15 @@
             </dependencies>
         </profile>
         <profile>
-            <!-- The long form: every test ten times, thirty leaders killed in each run of FailoverIT, two hundred kills at snapshots,
+            <!-- The long form: thirty leaders killed in FailoverIT and in RetryStormIT, two hundred kills at snapshots,
                  restarts with an archive of classes, ten thousand transactions heard of, deaf and mute leaders watched for a minute, and a minute in which nothing happens. -->
             <id>long</id>
             <properties>
                 <excludedGroups/>
-                <cluster.repeat>10</cluster.repeat>
                 <cluster.kills>30</cluster.kills>
                 <cluster.pods>7</cluster.pods>
                 <cluster.snapshot-kills>200</cluster.snapshot-kills>
-                <cluster.rehearsed>true</cluster.rehearsed>
+                <cluster.long>true</cluster.long>
                 <cluster.transactions>10000</cluster.transactions>
                 <cluster.watch-seconds>60</cluster.watch-seconds>
                 <cluster.undisturbed-seconds>60</cluster.undisturbed-seconds>

@@ -16,7 +16,7 @@
         <skipITs>true</skipITs>
         <skipPackaging>true</skipPackaging>
         <test.log-manager>java.util.logging.LogManager</test.log-manager>
-        <!-- ShopTest has the tag thorough, but Quarkus builds its application before JUnit reads the tags. -->
+        <!-- ShopTest has a tag, but Quarkus builds its application before JUnit reads the tags. -->
         <surefire.excludes>**/ShopTest.java</surefire.excludes>
     </properties>
 

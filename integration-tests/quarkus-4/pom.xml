@@ -15,7 +15,7 @@
         <!-- Of all managed versions. -->
         <quarkus.version>${quarkus-4.version}</quarkus.version>
         <forkCount>2</forkCount>
-        <!-- Also the tests with the tag thorough: no other command runs them with these libraries. -->
+        <!-- Also the tests with a tag: no other stage runs them with these libraries. -->
         <excludedGroups/>
         <runtime.directory>${project.basedir}/../../runtime</runtime.directory>
     </properties>

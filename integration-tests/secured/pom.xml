@@ -12,7 +12,7 @@
     <description>An application whose HTTP API is for authenticated callers only</description>
 
     <properties>
-        <!-- These have the tag thorough, but Quarkus builds the application of a test profile before JUnit reads the tags. -->
+        <!-- These have a tag, but Quarkus builds the application of a test profile before JUnit reads the tags. -->
         <surefire.excludes>**/ApprovedSecretTest.java,**/NamedCallersTest.java,**/OtherWaysInTest.java</surefire.excludes>
         <skipPackaging>true</skipPackaging>
         <skipExecutable>false</skipExecutable>
@@ -81,7 +81,7 @@
             <!-- See the profile of the same name in the parent POM. -->
             <id>thorough</id>
             <properties>
-                <!-- For the same reason: it lacks the tag. -->
+                <!-- For the same reason: it has no tag. -->
                 <surefire.excludes>**/SecuredApiTest.java</surefire.excludes>
             </properties>
         </profile>

@@ -71,7 +71,7 @@
                                     <groupId>org.mvnpm</groupId>
                                     <artifactId>lit-html</artifactId>
                                     <version>${lit-html.version}</version>
-                                    <!-- The profile thorough deletes these files, but not the marker that says they exist. -->
+                                    <!-- The profile error-prone deletes these files, but not the marker that says they exist. -->
                                     <overWrite>true</overWrite>
                                     <outputDirectory>${project.build.outputDirectory}/io/quarkiverse/raftconfig/rest/console/lit</outputDirectory>
                                     <includes>

@@ -21,7 +21,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 
 /** A store with a private certificate authority. */
-@Tag("thorough")
+@Tag("applications")
 class TlsTest {
     private static final String PASSWORD = "for-tests";
 

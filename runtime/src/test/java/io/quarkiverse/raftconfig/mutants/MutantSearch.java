@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * mutant has survived. {@code raft.mutants} limits the search to the numbers that it matches, and then includes mutants that
  * only a test has to catch.
  */
-@EnabledIfSystemProperty(named = "raft.mutants.seeds", matches = "\\d+")
+@EnabledIfSystemProperty(named = "raft.mutants.seeds", matches = "\\d+", disabledReason = "runs by hand, with -Draft.mutants.seeds=COUNT")
 class MutantSearch {
     private static final int SEEDS = Integer.getInteger("raft.mutants.seeds", 0);
     private static final @Nullable String NUMBERS = System.getProperty("raft.mutants");

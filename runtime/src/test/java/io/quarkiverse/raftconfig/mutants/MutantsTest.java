@@ -47,7 +47,7 @@ class MutantsTest {
 
     @ParameterizedTest
     @MethodSource("mutants")
-    @Tag("thorough")
+    @Tag("mutants")
     void isCaught(Mutant mutant) {
         Trial trial = Trial.of(mutant, COMPILER);
         for (Judge judge : judges(mutant)) {
@@ -57,13 +57,13 @@ class MutantsTest {
 
     /** A mutant that is caught proves nothing if what is sound is caught, too. (The tests that judge are part of the build.) */
     @Test
-    @Tag("thorough")
+    @Tag("mutants")
     void whatIsSoundIsNotCaught() {
         Trial sound = Trial.ofSoundSources();
         assertThat(seeds()).isNotEmpty().allSatisfy(seed -> assertThat(sound.verdictOfSeed(seed)).as("seed %d", seed).isNull());
     }
 
-    /** An ordinary build finds what a change of the sources has broken here, and leaves the rest to {@code -Pthorough}. */
+    /** An ordinary build finds what a change of the sources has broken here, before the stage {@code mutants}. */
     @Test
     void allFitTheSources() {
         assertThat(Mutant.all()).allSatisfy(mutant -> assertThat(mutant.sources()).isNotEmpty());

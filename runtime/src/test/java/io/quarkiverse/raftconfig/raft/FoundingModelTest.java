@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * crash that loses its last steps looks like a loss of their inputs. A founder that loses its disk is a process that falls
  * silent, and another one with its name: these are the two founders.
  */
-@Tag("thorough")
+@Tag("core")
 class FoundingModelTest {
     private static final ReplicaId FIRST = replica("a", 1);
     private static final ReplicaId SECOND = replica("a", 2);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two processes with one identity, over real sockets and real directories. */
-@Tag("thorough")
+@Tag("core")
 class CopiedDirectoryTest {
     @Test
     void disturbsNobodyAndTakesNoPart(@TempDir Path parent) throws Exception {

@@ -50,7 +50,7 @@ import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
 /** A TLS configuration of Quarkus, used between nodes before Quarkus itself has read it. */
-@Tag("thorough")
+@Tag("core")
 class FileCredentialsTest {
     private static final String PASSWORD = "correct horse";
     private static final NodeId A = new NodeId("a");

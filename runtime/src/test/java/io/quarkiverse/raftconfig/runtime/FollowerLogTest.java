@@ -49,7 +49,7 @@ class FollowerLogTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("core")
     void eachEventOfARunningFollowerHasOneLine() {
         // given a follower with two own properties
         EmbeddedNode store = startStore("first", SECRET, "%orders.a", "%orders.b", "%billing.a");

@@ -91,7 +91,7 @@ class OutageTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("core")
     void aFollowerStartsWithTheValuesOfTheLastMember() throws Exception {
         // given one member of three
         foundAndStop();
@@ -133,7 +133,7 @@ class OutageTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("core")
     void aWrongSecretIsNotTakenForAnOutage() {
         members.start("a", serving());
 
@@ -143,7 +143,7 @@ class OutageTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("core")
     void aFollowerWithOldValuesIsReadyUnlessItsSecretIsRejected() throws Exception {
         // given two followers that have kept values which nobody confirms
         foundAndStop();

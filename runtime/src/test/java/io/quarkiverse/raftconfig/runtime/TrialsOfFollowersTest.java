@@ -40,7 +40,7 @@ import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 
 /** A member, and nodes that follow it directly and through another one, try a value. */
-@Tag("thorough")
+@Tag("core")
 class TrialsOfFollowersTest {
     private static final String SECRET = "a secret that only the nodes of this test have";
 

@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.quarkiverse.raftconfig.OtherJvm;
 
@@ -23,7 +24,7 @@ import io.quarkiverse.raftconfig.OtherJvm;
  */
 class SimulationTest {
     private static final int SEEDS = 40;
-    /** What {@code -Pthorough} adds. */
+    /** What the stage {@code core} adds. */
     private static final int MORE_SEEDS = 120;
     /** So many, from the first one on, come to every scene. */
     private static final int SEEDS_FOR_ALL_SCENES = 1_000;
@@ -37,8 +38,8 @@ class SimulationTest {
     }
 
     @Test
-    @Tag("thorough")
-    @DisabledIfSystemProperty(named = "sim.seeds", matches = ".+")
+    @Tag("core")
+    @DisabledIfSystemProperty(named = "sim.seeds", matches = ".+", disabledReason = "runs by hand with other seeds")
     void norWithMoreSeeds() {
         runsWell(SEEDS + 1, MORE_SEEDS);
     }
@@ -58,17 +59,15 @@ class SimulationTest {
 
     /** {@code -Dsim.seed}: one seed, reduced if it fails, and described in words. */
     @Test
+    @EnabledIfSystemProperty(named = "sim.seed", matches = ".+", disabledReason = "runs by hand, with -Dsim.seed=NUMBER")
     void oneSeedIsReplayed() {
-        Long seed = Long.getLong("sim.seed");
-        if (seed != null) {
-            String told = Replay.of(seed).report();
-            System.out.println(told);
-            assertThat(told).doesNotContain("VIOLATION");
-        }
+        String report = Replay.of(Long.parseLong(System.getProperty("sim.seed"))).report();
+        System.out.println(report);
+        assertThat(report).doesNotContain("VIOLATION");
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("core")
     void whatOnceFailedHolds() throws IOException {
         for (String line : corpus()) {
             // given a seed that has found a fault once
@@ -88,7 +87,7 @@ class SimulationTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("core")
     void theSameSeedIsTheSameRunInEveryJvm() throws IOException, InterruptedException {
         // given what some seeds come to in another JVM
         List<String> there = new ArrayList<>();

@@ -35,7 +35,7 @@ import io.quarkiverse.raftconfig.writes.client.AnyThread;
 import io.quarkiverse.raftconfig.writes.client.InMemoryNode;
 
 /** The largest import that the settings allow, all of it secret, is one entry of the log. */
-@Tag("thorough")
+@Tag("core")
 class LargestImportTest {
     private static final int IMPORT_BYTES = 12 << 20;
     private static final int MESSAGE_BYTES = 40 << 20;

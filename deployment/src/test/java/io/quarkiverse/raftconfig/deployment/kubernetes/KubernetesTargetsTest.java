@@ -35,7 +35,7 @@ import io.quarkus.test.ProdModeTestResults;
 import io.quarkus.test.QuarkusProdModeTest;
 
 /** The manifests for each kind of cluster, as the extensions of Quarkus generate them. */
-@Tag("thorough")
+@Tag("applications")
 class KubernetesTargetsTest {
     private static final String READINESS = "QUARKUS_RAFT_CONFIG_HEALTH_READINESS";
 

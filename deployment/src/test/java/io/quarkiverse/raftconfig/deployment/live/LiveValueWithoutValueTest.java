@@ -15,7 +15,7 @@ import io.quarkus.arc.Unremovable;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** A live value without any value prevents the start, like a field, and does not fail only at the first request. */
-@Tag("thorough")
+@Tag("applications")
 class LiveValueWithoutValueTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()

@@ -35,7 +35,7 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
 /** The next start also depends on deployed values and defaults, and on the stored names that their expressions refer to. */
-@Tag("thorough")
+@Tag("applications")
 class NextStartWithOtherSourcesTest {
     private static final Duration ONE_MINUTE = Duration.ofMinutes(1);
     private static final Path DIRECTORY = StoredState.newDirectory();

@@ -19,7 +19,7 @@ import io.quarkus.test.QuarkusUnitTest;
  * If two config sources have the same ordinal, it is undefined which one takes precedence. The application logs a warning when
  * it starts.
  */
-@Tag("thorough")
+@Tag("applications")
 class SameOrdinalTest {
     private static final Path DIRECTORY = StoredState.newDirectory();
 

@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.testing.StoredState;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** An application starts with the log levels of the store. */
-@Tag("thorough")
+@Tag("applications")
 class StoredLogLevelsTest {
     private static final Path DIRECTORY = StoredState.newDirectory();
 

@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** An application that does not see changes because of {@code startup.values}. */
-@Tag("thorough")
+@Tag("applications")
 class UnseenChangesTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()

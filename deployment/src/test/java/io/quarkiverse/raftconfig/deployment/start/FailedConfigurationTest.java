@@ -19,7 +19,7 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.smallrye.config.ConfigMapping;
 
 /** If the configuration fails after the node has started, and before the application runs, the node stops too. */
-@Tag("thorough")
+@Tag("applications")
 class FailedConfigurationTest {
     private static final Path DIRECTORY = StoredState.newDirectory();
 

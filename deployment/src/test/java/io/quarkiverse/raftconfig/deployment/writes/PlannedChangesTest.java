@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** In an application, the leader makes planned changes on time. */
-@Tag("thorough")
+@Tag("applications")
 class PlannedChangesTest {
     private static final String DISCOUNT = "shop.discount-percent";
 

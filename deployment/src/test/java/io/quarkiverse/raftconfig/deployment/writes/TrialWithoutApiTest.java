@@ -32,7 +32,7 @@ import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** An application with an HTTP server, and with the core alone: trials count its requests. */
-@Tag("thorough")
+@Tag("applications")
 class TrialWithoutApiTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClass(Orders.class))

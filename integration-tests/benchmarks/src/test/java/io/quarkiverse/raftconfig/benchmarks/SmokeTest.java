@@ -20,7 +20,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
 
 /** The benchmarks run; what they measure here means nothing. */
-@Tag("thorough")
+@Tag("applications")
 class SmokeTest {
 
     /** With an election timeout of 10 s: a stall must not cause an election, which would fail writes. */

@@ -34,7 +34,7 @@ import dev.openfeature.sdk.Value;
 import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /** The evaluator suite of open-feature/flagd-testbed 3.9.0, without the examples for the former hash. An unknown step fails. */
-@EnabledIfSystemProperty(named = "flagd.testbed", matches = ".+", disabledReason = "needs the flagd files: run it with -Dflagd.testbed=DIR")
+@EnabledIfSystemProperty(named = "flagd.testbed", matches = ".+", disabledReason = "runs in the stage flag-suites")
 class FlagdSuiteTest {
     private static final Pattern QUOTED = Pattern.compile("\"((?:\\\\.|[^\"])*)\"");
 

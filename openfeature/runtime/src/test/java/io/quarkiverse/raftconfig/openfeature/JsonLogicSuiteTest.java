@@ -24,7 +24,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 
 /** Compares the rules with JsonLogic's {@code tests.json}, and with json-logic-js in Node.js. */
-@EnabledIfSystemProperty(named = "jsonlogic", matches = ".+", disabledReason = "needs the files of JsonLogic: run it with -Djsonlogic=DIR")
+@EnabledIfSystemProperty(named = "jsonlogic", matches = ".+", disabledReason = "runs in the stage flag-suites")
 class JsonLogicSuiteTest {
 
     private static final int RULES = 100_000;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import io.quarkus.test.QuarkusDevModeTest;
 
 /** The Dev UI has a card that shows the web console. */
-@Tag("thorough")
+@Tag("applications")
 class ConsoleInDevUiTest {
     private static final String DEV_UI = "/q/dev-ui/";
 

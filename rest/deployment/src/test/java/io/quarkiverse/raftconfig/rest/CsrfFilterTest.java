@@ -19,7 +19,7 @@ import io.quarkus.test.QuarkusUnitTest;
 /**
  * The application protects its forms with {@code quarkus-rest-csrf}. The API has its own protection, {@link CrossSiteRequests}.
  */
-@Tag("thorough")
+@Tag("applications")
 class CsrfFilterTest {
     private static final String API = "/raft-config/v1";
 

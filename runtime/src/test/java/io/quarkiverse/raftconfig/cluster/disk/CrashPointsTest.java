@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.raft.StorageId;
  * acknowledged write, each one completely or not at all, and continue, also after the next power cut. The same holds for a
  * power cut in the middle of each operation during a start.
  */
-@Tag("thorough")
+@Tag("core")
 class CrashPointsTest {
     /** How many workloads each test runs; in the long form, every start is followed by writes and another cut, too. */
     private static final int WORKLOADS = Integer.getInteger("raft.store.crash-workloads", 1);

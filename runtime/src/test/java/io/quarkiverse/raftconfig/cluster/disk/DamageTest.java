@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.raft.StorageId;
  * Whatever relevant bit flips, and wherever a file ends early: the node does not start, and reports why. The damage that
  * can't be detected is documented here too.
  */
-@Tag("thorough")
+@Tag("core")
 class DamageTest {
     private static final int FLIPS_OF_A_KIND = Integer.getInteger("raft.store.flips", 520) / Structure.values().length;
     private static final int JOURNAL_SECTORS = 64;

@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.raft.StorageId;
  * Any write, force, rename or sync may fail. The store is then closed for good, and another start, once the disk is well,
  * finds all that was acknowledged; so does a third one after a power cut, for what a start has found it has made durable.
  */
-@Tag("thorough")
+@Tag("core")
 class DiskErrorTest {
     private static final int STEPS = 70;
     private static final int JOURNAL_SECTORS = 48;

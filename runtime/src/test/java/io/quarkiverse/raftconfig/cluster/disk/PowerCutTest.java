@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.raft.StorageId;
  * The power goes off at any operation of the disk, and of what was not forced any part is lost: what was acknowledged is
  * there, what was asked for is there whole or not at all, and the store opens.
  */
-@Tag("thorough")
+@Tag("core")
 class PowerCutTest {
     private static final int TRIALS = Integer.getInteger("raft.store.trials", 1_000);
     private static final int JOURNAL_SECTORS = 48;

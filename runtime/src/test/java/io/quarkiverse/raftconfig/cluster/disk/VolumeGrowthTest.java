@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 import io.quarkiverse.raftconfig.raft.StorageId;
 
 /** A log from which as much goes as comes takes no more and no more, on disk and in memory. */
-@Tag("thorough")
+@Tag("core")
 class VolumeGrowthTest {
     private static final int BATCH = 100;
     private static final int BETWEEN_CUTS = 2000;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dfollow.first} chooses other seeds, {@code -Dfollow.seeds} how many, and {@code -Dfollow.changes} the number of
  * changes for ten thousand followers. Without them, each machine runs the same.
  */
-@Tag("thorough")
+@Tag("core")
 class FollowersTest {
     private static final int SEEDS = 10;
     private static final int CHANGES = 8;

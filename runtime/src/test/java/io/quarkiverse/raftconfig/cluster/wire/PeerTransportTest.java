@@ -503,7 +503,7 @@ class PeerTransportTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("core")
     void keepsAConnectionOnWhichAPeerHasNothingToSay() {
         // given two nodes that close a connection after a second of silence
         WireSettings settings = WireSettings.of("127.0.0.1", 0, 100, 1000, TimeLimits.PRODUCTION);

@@ -42,7 +42,7 @@ class TrialHealthMonitorTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("core")
     void aCheckThatHangsIsReportedUntilItReturns() {
         // given a sample that has timed out
         TrialHealthMonitor hasty = new TrialHealthMonitor(Thread::new, judges::join, TimeLimits.PRODUCTION);
@@ -59,7 +59,7 @@ class TrialHealthMonitorTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("core")
     void samplesGoOnIfTheThreadStartsAfterTheTimeout() {
         // given a sample that has timed out before its thread began to work
         Semaphore start = new Semaphore(0);

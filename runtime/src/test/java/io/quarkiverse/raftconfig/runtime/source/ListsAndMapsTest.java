@@ -241,7 +241,7 @@ class ListsAndMapsTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("core")
     void alsoInALongerHistory() {
         writeBothForms(5_000);
     }

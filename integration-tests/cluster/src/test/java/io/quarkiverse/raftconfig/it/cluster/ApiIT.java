@@ -19,7 +19,7 @@ import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 
 /** The HTTP API of three replicas does what its OpenAPI document says, and nothing else. */
-@Tag("thorough")
+@Tag("processes")
 @ClassTemplate
 @ExtendWith(Repetitions.class)
 @ExtendWith(NarrowReplicas.class)

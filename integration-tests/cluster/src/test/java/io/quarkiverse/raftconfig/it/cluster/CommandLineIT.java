@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.it.Ports;
  * The commands of {@code docs/cli.md}, {@code store.md} and {@code operations.md}. Staging is a store of three members, which
  * the shop follows as {@code orders}. Production has one member, and no service.
  */
-@Tag("thorough")
+@Tag("processes")
 class CommandLineIT {
     private static final Path DIRECTORY = ThreeReplicas.directory(CommandLineIT.class);
     private static final Cluster STAGING = StoreMembers.of(DIRECTORY.resolve("staging"), 3);

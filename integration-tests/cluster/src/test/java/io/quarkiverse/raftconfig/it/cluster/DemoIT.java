@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tour of the README, as a newcomer sees it. */
-@Tag("thorough")
+@Tag("processes")
 class DemoIT {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 

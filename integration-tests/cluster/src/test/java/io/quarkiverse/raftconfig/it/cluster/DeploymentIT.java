@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.it.Ports;
  * Two applications with one configuration, as {@code docs/followers.md} describes it: the shop is a StatefulSet of three, and
  * the orders are a Deployment that is scaled. Real processes take the place of pods.
  */
-@EnabledIfSystemProperty(named = "it.test", matches = ".*DeploymentIT.*", disabledReason = "starts many processes: run it with -Dit.test=DeploymentIT")
+@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
 class DeploymentIT {
     private static final Path DOCS = Path.of("..", "..", "docs");
     private static final String PORT = "7431";

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.it.Ports;
 
 /** What can only go wrong in a native executable, or between executables and JVMs. */
-@EnabledIfSystemProperty(named = "cluster.executable", matches = ".+", disabledReason = "needs GraalVM: run it with -Dnative")
+@EnabledIfSystemProperty(named = "cluster.executable", matches = ".+", disabledReason = "runs in the stage native")
 @ClusterTest
 class ExecutableIT {
 

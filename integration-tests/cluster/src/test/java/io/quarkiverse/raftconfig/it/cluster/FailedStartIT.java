@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import io.restassured.http.ContentType;
 
 /** Values that the store accepts, but with which the application does not start. */
-@Tag("thorough")
+@Tag("processes")
 class FailedStartIT {
     private static final String EXPRESS = "catalog.fees.express.percent";
     private static final String TAX_CODE = "catalog.fees.express.tax-code";

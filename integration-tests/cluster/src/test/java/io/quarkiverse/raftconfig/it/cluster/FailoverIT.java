@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
  * A killed leader is replaced because its connections break. The election timeout is too long to play a part. Two kills in a
  * build, or {@code -Dcluster.kills=30}. {@code Load fail-over} measures the time.
  */
-@Tag("thorough")
+@Tag("processes")
 @ClusterTest
 class FailoverIT {
     @BeforeAll

@@ -28,7 +28,7 @@ import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 
 /** Three replicas of which some are killed, stopped, or alone. */
-@Tag("thorough")
+@Tag("processes")
 @ClusterTest
 class FailureIT {
     private static final Duration SOON = Duration.ofSeconds(60);

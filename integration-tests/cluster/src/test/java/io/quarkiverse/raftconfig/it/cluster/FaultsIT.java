@@ -24,7 +24,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  * Three replicas on a bad network, under clients whose whole history is judged. They have the default election timeout T, so a
  * scenario that counts elections is repeated after a {@linkplain Stalls stall}. {@code Load faults} measures the times.
  */
-@Tag("thorough")
+@Tag("processes")
 @Tag("alone")
 @ExtendWith(RelayedReplicas.class)
 class FaultsIT {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Two instances of the application {@code orders} have flags. They follow a shop, which lacks that extension. */
-@Tag("thorough")
+@Tag("processes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FlagsIT {
     private static final Duration SOON = Duration.ofMinutes(2);

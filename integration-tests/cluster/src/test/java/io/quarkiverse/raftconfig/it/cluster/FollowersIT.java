@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Applications that follow three members: real processes without a data directory, as a Deployment runs them. */
-@Tag("thorough")
+@Tag("processes")
 class FollowersIT {
     private static final int MEMBERS = 3;
 

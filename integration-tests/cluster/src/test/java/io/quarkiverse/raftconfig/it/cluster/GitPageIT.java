@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.it.cluster.Shell.Run;
 /**
  * The commands of {@code docs/git.md}, with a Git repository. Staging has three members, and production one. Needs {@code git}.
  */
-@Tag("thorough")
+@Tag("processes")
 class GitPageIT {
     private static final Path PAGE = Path.of("..", "..", "docs", "git.md");
     private static final String API = "/raft-config/v1";

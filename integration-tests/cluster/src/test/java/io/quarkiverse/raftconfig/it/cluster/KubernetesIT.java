@@ -28,7 +28,7 @@ import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 
 /** The manifests on a real Kubernetes: those of {@code k8s/}, and the one that {@code quarkus-kubernetes} generates. */
-@EnabledIfSystemProperty(named = "kubernetes.directory", matches = ".+", disabledReason = "starts a Kubernetes: run it with -Pkubernetes")
+@EnabledIfSystemProperty(named = "kubernetes.directory", matches = ".+", disabledReason = "runs in the stage kubernetes")
 class KubernetesIT {
     private static final Path OPERATIONS = Manifests.DIRECTORY.resolveSibling("docs/operations.md");
     private static final Duration STOP_MAX = Duration.ofSeconds(20);

@@ -33,7 +33,7 @@ import io.restassured.path.json.JsonPath;
  * Three replicas and a follower with a {@code @ConfigScoped} bean whose constructor throws, hangs or is slow, and with a REST
  * client.
  */
-@Tag("thorough")
+@Tag("processes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LiveIT {
     private static final String OPENING = "drawer.opening";

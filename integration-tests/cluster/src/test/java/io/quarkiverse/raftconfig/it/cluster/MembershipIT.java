@@ -19,7 +19,7 @@ import io.restassured.response.Response;
 @ClassTemplate
 @ExtendWith(Repetitions.class)
 @ExtendWith(FleetOfTest.class)
-@EnabledIfSystemProperty(named = "cluster.repeat", matches = "\\d\\d+", disabledReason = "run it with -Plong")
+@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
 class MembershipIT {
     @Test
     void membersChangeWhileWritesGoOnAndNoneIsLost(Fleet fleet) {

@@ -31,7 +31,7 @@ import io.restassured.response.Response;
 
 /** The alerts and the dashboard of {@code k8s/monitoring}, in a Prometheus that scrapes three nodes. */
 @ExtendWith(FleetOfTest.class)
-@EnabledIfSystemProperty(named = "monitoring", matches = "true", disabledReason = "needs Prometheus: run it with -Pmonitoring")
+@EnabledIfSystemProperty(named = "monitoring", matches = "true", disabledReason = "runs in the stage monitoring")
 class MonitoringIT {
     private static final Path FILES = Path.of("../../k8s/monitoring").toAbsolutePath().normalize();
     private static final Path DIRECTORY = ThreeReplicas.directory(MonitoringIT.class).toAbsolutePath().resolve("prometheus");

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Three {@linkplain RollingRestart rolling restarts} lead from a secret to certificates, as {@code docs/security.md} says. */
-@Tag("thorough")
+@Tag("processes")
 @ClusterTest
 @EnabledIf("canMakeCertificates")
 class MoveToCertificatesIT {

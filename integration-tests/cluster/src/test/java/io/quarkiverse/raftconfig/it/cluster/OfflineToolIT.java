@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The offline command line as an operator has it: out of the packaged application, with the commands of the guide. */
-@Tag("thorough")
+@Tag("processes")
 @ClusterTest
 class OfflineToolIT {
     private static final Path GUIDE = Path.of("..", "..", "docs", "operations.md");

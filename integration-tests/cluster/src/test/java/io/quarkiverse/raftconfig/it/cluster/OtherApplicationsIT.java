@@ -32,7 +32,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quarkiverse.raftconfig.it.Ports;
 
 /** Applications without this extension, with the code and the settings of {@code docs/other-applications.md}. */
-@EnabledIfSystemProperty(named = "cluster.spring-boot", matches = ".+", disabledReason = "builds other applications: run it with -Pother-applications")
+@EnabledIfSystemProperty(named = "cluster.spring-boot", matches = ".+", disabledReason = "runs in the stage other-applications")
 @ExtendWith(RelayedReplicas.class)
 class OtherApplicationsIT {
     private static final Path PAGE = Path.of("..", "..", "docs", "other-applications.md");

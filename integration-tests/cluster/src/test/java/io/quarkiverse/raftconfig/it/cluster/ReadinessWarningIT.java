@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import io.quarkiverse.raftconfig.it.Ports;
 
 /** The default readiness can take a whole Service down, so an application in Kubernetes has to choose. */
-@Tag("thorough")
+@Tag("processes")
 class ReadinessWarningIT {
     @TempDir
     private Path directory;

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@link RollingRestart}, of an application that is made for it. */
 @ExtendWith(RehearsedReplicas.class)
-@EnabledIfSystemProperty(named = "cluster.rehearsed", matches = "true", disabledReason = "takes long: run it with -Plong")
+@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
 class RehearsedRestartIT {
     @Test
     void causesOneElectionAtMostForEachReplicaAndLosesNoWrite(Cluster cluster) {

@@ -8,8 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import org.junit.jupiter.api.Assumptions;
-
 /**
  * The application as the released version builds it, from this repository's history. It is built once and kept below
  * {@code target}.
@@ -31,7 +29,7 @@ final class ReleasedApp {
         this.log = directory.resolve("build.log");
     }
 
-    /** The packaged application. Skips the test, with the reason, if it can't be built. */
+    /** The packaged application. Fails the test, with the reason, if it can't be built. */
     static Path jar() {
         String commit = ThreeReplicas.required("released.commit");
         Path directory = Path.of(ThreeReplicas.required("released.directory"), commit).toAbsolutePath();
@@ -52,11 +50,12 @@ final class ReleasedApp {
         Files.createDirectories(source);
         Files.deleteIfExists(log);
         if (!run(REPOSITORY, List.of("git", "archive", "--output=" + archive, commit))) {
-            skip("commit " + commit + " is not in the git history. In a shallow clone, run: git fetch --unshallow");
+            throw new IOException(
+                    "commit " + commit + " is not in the git history. In a shallow clone, run: git fetch --unshallow");
         }
         System.out.printf("building the released version, commit %s; its output goes to %s%n", commit, log);
         if (!run(source, List.of("tar", "-xf", archive.toString())) || !run(source, BUILD)) {
-            skip("commit " + commit + " could not be built. See " + log + ", and run this in " + source + ": "
+            throw new IOException("commit " + commit + " could not be built. See " + log + ", and run this in " + source + ": "
                     + String.join(" ", BUILD));
         }
         // Only a complete build gets the name under which the next run looks for it.
@@ -78,12 +77,5 @@ final class ReleasedApp {
         } finally {
             process.destroy();
         }
-    }
-
-    private static void skip(String reason) {
-        String message = "The tests with the released version are skipped: " + reason;
-        // Maven counts skipped tests, but does not print the reason.
-        System.out.println(message);
-        Assumptions.abort(message);
     }
 }

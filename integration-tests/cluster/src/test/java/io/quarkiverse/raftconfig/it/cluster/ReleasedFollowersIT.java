@@ -33,7 +33,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * </pre>
  */
 @Tag("alone")
-@EnabledIfSystemProperty(named = "released.commit", matches = ".+", disabledReason = "builds the released version: run it with -Preleased")
+@EnabledIfSystemProperty(named = "released.commit", matches = ".+", disabledReason = "runs in the stage update")
 class ReleasedFollowersIT {
     private static final String SETTING = "quarkus.raft-config.";
 

@@ -31,7 +31,7 @@ import io.restassured.specification.RequestSpecification;
 
 /** Replicas of the released version and of this one in the same cluster. Run by the profile {@code released}. */
 @ExtendWith(FleetOfTest.class)
-@EnabledIfSystemProperty(named = "released.commit", matches = ".+", disabledReason = "builds the released version: run it with -Preleased")
+@EnabledIfSystemProperty(named = "released.commit", matches = ".+", disabledReason = "runs in the stage update")
 class ReleasedVersionIT {
     private static final String API = "/raft-config/v1/";
     private static final String SETTINGS = "quarkus.raft-config.";

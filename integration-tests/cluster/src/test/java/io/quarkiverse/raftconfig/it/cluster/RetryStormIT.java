@@ -18,7 +18,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  * Clients that repeat their writes all the time, while leaders are killed and come back by a snapshot. As many kills as in
  * {@link FailoverIT}.
  */
-@EnabledIfSystemProperty(named = "cluster.repeat", matches = "\\d\\d+", disabledReason = "run it with -Plong")
+@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
 class RetryStormIT {
     private static final int KILLS = Integer.getInteger("cluster.kills", 2);
     private static final long SEED = Long.getLong("faults.seed", System.nanoTime());

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@link RollingRestart}, of an application as Quarkus packages it if nothing else is said. */
-@Tag("thorough")
+@Tag("processes")
 @ClusterTest
 class RollingRestartIT {
     private static final String SECRET = "quarkus.raft-config.peer.secret";

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Secrets stay encrypted and readable while their key is changed. */
-@Tag("thorough")
+@Tag("processes")
 @ClusterTest
 class SecretsIT {
     private static final String OLD = "old-0123456789-abcdefghijklmnopqrs";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Which peers may connect to the peer port of replicas that have certificates. {@link RollingRestartIT} covers a secret. */
-@Tag("thorough")
+@Tag("processes")
 @ExtendWith(CertifiedReplicas.class)
 @EnabledIf("canMakeCertificates")
 class SecurityIT {

@@ -33,7 +33,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.restassured.http.ContentType;
 
 /** The followers of a {@link SharedStore} are as safe as members, though all requests go to members of another application. */
-@Tag("thorough")
+@Tag("processes")
 class SharedStoreIT {
     private static final String BANK = "quarkus.rest-client.bank.url";
     private static final String POOL = "quarkus.datasource.jdbc.max-size";

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.it.cluster.Remains.Moment;
  * the log before it is cut.
  */
 @ExtendWith(SnapshottingReplicas.class)
-@EnabledIfSystemProperty(named = "cluster.snapshot-kills", matches = "[1-9]\\d*", disabledReason = "run it with -Plong")
+@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
 class SnapshotKillIT {
     private static final int KILLS = Integer.getInteger("cluster.snapshot-kills", 0);
     private static final long SEED = Long.getLong("faults.seed", System.nanoTime());

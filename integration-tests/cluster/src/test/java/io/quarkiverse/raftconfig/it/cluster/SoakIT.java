@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@code soak}. Its memory does not grow with the time: what clients did is judged, round by round, and forgotten.
  */
 @ExtendWith(RelayedReplicas.class)
-@EnabledIfSystemProperty(named = "soak.minutes", matches = "[0-9]+", disabledReason = "takes long: run it with -Psoak")
+@EnabledIfSystemProperty(named = "soak.minutes", matches = "[0-9]+", disabledReason = "runs in the stage soak")
 class SoakIT {
     private static final int CLIENTS = 12;
     private static final Duration EVERY = Duration.ofSeconds(10);

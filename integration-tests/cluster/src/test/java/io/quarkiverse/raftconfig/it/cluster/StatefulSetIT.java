@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The membership follows the pods of a StatefulSet, without a request. The manifest is the one that {@code quarkus-kubernetes}
  * has generated for the shop; real processes take the place of pods.
  */
-@Tag("thorough")
+@Tag("processes")
 class StatefulSetIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int MOST = Integer.getInteger("cluster.pods", 5);

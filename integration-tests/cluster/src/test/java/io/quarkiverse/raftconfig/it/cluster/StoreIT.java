@@ -23,7 +23,7 @@ import io.restassured.path.json.JsonPath;
 import io.restassured.specification.RequestSpecification;
 
 /** The module {@code store} as a process: the jar, or with {@code -Dnative} the executable. */
-@Tag("thorough")
+@Tag("processes")
 class StoreIT {
     private static final String ADMIN_PASSWORD = "QUARKUS_SECURITY_USERS_EMBEDDED_USERS_ADMIN";
 

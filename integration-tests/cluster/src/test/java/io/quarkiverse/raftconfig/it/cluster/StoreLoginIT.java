@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.it.Ports;
 import io.restassured.specification.RequestSpecification;
 
 /** The passwords of the module {@code store}: dollar signs in them, and their use while the OpenID provider is down. */
-@Tag("thorough")
+@Tag("processes")
 class StoreLoginIT {
     private static final String ADMIN_PASSWORD = "QUARKUS_SECURITY_USERS_EMBEDDED_USERS_ADMIN";
     private static final String USERS = "quarkus.security.users.embedded.users.";

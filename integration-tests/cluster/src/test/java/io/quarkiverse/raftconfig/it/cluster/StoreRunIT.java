@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.it.Ports;
 
 /** "On your laptop" of {@code docs/store.md}, with the shop as the service. */
-@Tag("thorough")
+@Tag("processes")
 class StoreRunIT {
     private final List<Process> stores = new ArrayList<>();
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * Five replicas of a shop, and two of another build that follow them, while customers pay everywhere. A value that breaks
  * payments harms only the instances that try it.
  */
-@Tag("thorough")
+@Tag("processes")
 class TrialIT {
     private static final String ADDRESS = "shop.payment.address";
     private static final String TIMEOUT = "shop.payment.timeout";

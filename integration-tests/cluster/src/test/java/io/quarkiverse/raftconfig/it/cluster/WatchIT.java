@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Readers that go from replica to replica, while leaders are killed, hear of every transaction. 1500 of them by default,
  * {@code -Dcluster.transactions=10000} for a figure.
  */
-@Tag("thorough")
+@Tag("processes")
 class WatchIT {
     /** Each transaction has a key of its own, and none expires as soon as all are written. */
     @RegisterExtension

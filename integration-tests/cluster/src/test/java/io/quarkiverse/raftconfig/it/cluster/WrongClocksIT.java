@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * users were promised is checked. Run by the profile {@code soak}.
  */
 @ExtendWith(RelayedReplicas.class)
-@EnabledIfSystemProperty(named = "soak.minutes", matches = "[0-9]+", disabledReason = "takes long: run it with -Psoak")
+@EnabledIfSystemProperty(named = "soak.minutes", matches = "[0-9]+", disabledReason = "runs in the stage soak")
 class WrongClocksIT {
     private static final List<Duration> WRONG = List.of(Duration.ofHours(1), Duration.ofHours(-1));
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -26,7 +26,7 @@ class WrongClocksIT {
     void promisesAreKeptWhateverAClockShows(Cluster cluster, Network network) {
         WrongClock clock = WrongClock.compiledIn(ThreeReplicas.directory(WrongClocksIT.class).resolve("clock"));
         assumeTrue(clock != null, "this test needs Linux and a C compiler (cc)");
-        Duration duration = Duration.ofMinutes(Long.getLong("soak.minutes", 30)).dividedBy(WRONG.size());
+        Duration duration = Duration.ofMinutes(Long.getLong("soak.minutes")).dividedBy(WRONG.size());
         long seed = Long.getLong("faults.seed", System.nanoTime());
         System.out.printf("wrong clocks: %s each, seed %d%n", duration, seed);
         var random = new SplittableRandom(seed);

@@ -126,7 +126,7 @@ class CombinationsTest {
         assertRejectedOrMade(write);
     }
 
-    @Tag("thorough")
+    @Tag("combinations")
     @ParameterizedTest(name = "{0}")
     @MethodSource("io.quarkiverse.raftconfig.it.combinations.Combination#all")
     void allOptionsWorkTogether(Combination write) {

@@ -16,7 +16,7 @@ import io.quarkus.test.junit.QuarkusTest;
 
 /** With the settings of {@code docs/keycloak.md}, the tests of an application need no Keycloak. */
 @QuarkusTest
-@Tag("thorough")
+@Tag("applications")
 class ShopTest {
     @TestHTTPResource("/shop")
     @SuppressWarnings("NullAway.Init") // set by Quarkus

@@ -106,7 +106,7 @@ class JobsTest {
 
     @ParameterizedTest
     @ValueSource(ints = { 1, 2 })
-    @Tag("thorough")
+    @Tag("applications")
     void constantChangesNeitherSkipNorRepeatARunOfACronJob(int seconds) {
         jobs.successes.clear();
         List<String> crons = List.of("*/" + seconds + " * * * * ?", "0/" + seconds + " * * * * ?");

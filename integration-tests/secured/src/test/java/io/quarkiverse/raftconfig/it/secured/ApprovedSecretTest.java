@@ -21,7 +21,7 @@ import io.quarkus.test.junit.TestProfile;
 /** A {@code @ConfigScoped} bean with a secret that is encrypted and needs approval. */
 @QuarkusTest
 @TestProfile(ApprovedSecretTest.Guarded.class)
-@Tag("thorough")
+@Tag("applications")
 class ApprovedSecretTest {
     private static final Api API = new Api("/raft-config/v1", Version.HTTP_1_1);
     private static final String TOKEN = "a-token-of-the-bank";

@@ -16,7 +16,7 @@ import io.quarkus.test.junit.TestProfile;
 /** Without security, the history still has the names of callers who authenticate. */
 @QuarkusTest
 @TestProfile(NamedCallersTest.Open.class)
-@Tag("thorough")
+@Tag("applications")
 class NamedCallersTest {
     /** As in dev and test mode. */
     public static final class Open implements QuarkusTestProfile {

@@ -22,7 +22,7 @@ import io.quarkus.test.junit.TestProfile;
 /** The API is also secure at other paths, and without proactive authentication. */
 @QuarkusTest
 @TestProfile(OtherWaysInTest.Lazy.class)
-@Tag("thorough")
+@Tag("applications")
 class OtherWaysInTest {
     private static final Path AUDIT_FILE = Path.of("target", "earlier-audit.log");
     private static final String EARLIER = "written before the last start\n";

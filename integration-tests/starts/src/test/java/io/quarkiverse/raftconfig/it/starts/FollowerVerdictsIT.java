@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.it.Ports;
  * As a follower of another application, this one says the same about each generated write as it does as a member.
  * {@link RealStartsIT} shows that the member is right.
  */
-@Tag("thorough")
+@Tag("restarts")
 class FollowerVerdictsIT {
 
     private static final String SETTING = "quarkus.raft-config.";

@@ -37,7 +37,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  * What the store says about a write is what happens. The judge is a start of the same application without the extension, with
  * the values in a file. Each rejected write gets a start of its own. Accepted writes of different parts share one.
  */
-@Tag("thorough")
+@Tag("restarts")
 class RealStartsIT {
 
     private static final long SEED = Long.getLong("starts.seed", 1);

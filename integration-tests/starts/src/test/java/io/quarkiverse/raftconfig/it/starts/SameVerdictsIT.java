@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /** A native executable says the same about each generated write as a JVM. */
-@EnabledIfSystemProperty(named = Started.EXECUTABLE, matches = ".+", disabledReason = "needs GraalVM: run it with -Dnative")
+@EnabledIfSystemProperty(named = Started.EXECUTABLE, matches = ".+", disabledReason = "runs in the stage native")
 class SameVerdictsIT {
 
     private record Verdict(int status, List<String> effects, JsonNode violations) {

@@ -287,7 +287,7 @@ class FlagsOfMemberTest {
 
     /** Each flag without a rule must have the value that the file defines, and no flag may fail. */
     @Test
-    @EnabledIfSystemProperty(named = "flagd.files", matches = ".+", disabledReason = "needs flagd files: run it with -Dflagd.files=DIR")
+    @EnabledIfSystemProperty(named = "flagd.files", matches = ".+", disabledReason = "runs by hand, with -Dflagd.files=DIR")
     void publicFilesAreImportedEvaluatedAndExported() throws IOException {
         File[] files = Objects.requireNonNull(new File(System.getProperty("flagd.files")).listFiles());
         assertThat(files).isNotEmpty();

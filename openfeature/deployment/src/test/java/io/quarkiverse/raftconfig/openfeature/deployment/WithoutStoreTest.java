@@ -18,7 +18,7 @@ import dev.openfeature.sdk.providers.memory.InMemoryProvider;
 import io.quarkus.runtime.Startup;
 import io.quarkus.test.QuarkusUnitTest;
 
-@Tag("thorough")
+@Tag("applications")
 class WithoutStoreTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()

@@ -18,7 +18,7 @@ import io.quarkus.test.ProdModeTestResults;
 import io.quarkus.test.QuarkusProdModeTest;
 
 /** An application in production logs that its HTTP API is open to everyone. */
-@Tag("thorough")
+@Tag("applications")
 class ApiWithoutSecurityTest {
     private static final String WARNING = "RAFTCFG05202";
     private static final String ERROR = "RAFTCFG05203";

@@ -32,7 +32,7 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
 
 /** A browser logs in to the web console as it does to the rest of the application. {@code SecuredApiTest} shows passwords. */
-@Tag("thorough")
+@Tag("applications")
 class ConsoleLoginTest {
     private static final String PAGE = "/raft-config/";
 

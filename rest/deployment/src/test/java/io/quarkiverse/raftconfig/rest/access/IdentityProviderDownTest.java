@@ -16,7 +16,7 @@ import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** An application that was started while its identity provider is down. */
-@Tag("thorough")
+@Tag("applications")
 class IdentityProviderDownTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()

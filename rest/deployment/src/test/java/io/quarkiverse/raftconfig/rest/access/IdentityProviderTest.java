@@ -23,7 +23,7 @@ import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** An application where users log in at an identity provider, and programs send its tokens. The provider does not answer. */
-@Tag("thorough")
+@Tag("applications")
 class IdentityProviderTest {
     private static final String API = "/raft-config/v1";
 

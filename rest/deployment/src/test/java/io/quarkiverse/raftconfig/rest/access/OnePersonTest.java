@@ -53,7 +53,7 @@ import io.restassured.specification.RequestSpecification;
  * no property in {@code names.approval}, no setting of logging and none of security has another value, also after a restart,
  * unless Ben has approved it. And the audit log stays on.
  */
-@Tag("thorough")
+@Tag("applications")
 class OnePersonTest {
     private static final String API = "/raft-config/v1/";
     private static final int STARTS = 2;

@@ -47,10 +47,10 @@ import io.smallrye.config.validator.BeanValidationConfigValidator;
  * Random writes of all kinds, one after the other: whatever the store accepts, the application can start with it. The judge is
  * a configuration that SmallRye Config builds from scratch.
  */
-@Tag("thorough")
+@Tag("applications")
 class AcceptedWritesTest {
     private static final int SEEDS = Integer.getInteger("raft.writes.seeds", 3);
-    /** What {@code -Pthorough} adds. */
+    /** What the stage {@code applications} adds. */
     private static final int MORE_SEEDS = 7;
     private static final long FIRST = Long.getLong("raft.writes.first", 1);
     private static final int WRITES = 60;
@@ -132,7 +132,7 @@ class AcceptedWritesTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("applications")
     void alsoWithMoreSeeds() {
         writeRandomly(FIRST + SEEDS, MORE_SEEDS);
     }

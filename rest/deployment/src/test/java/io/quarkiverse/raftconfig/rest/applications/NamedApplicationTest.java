@@ -295,7 +295,7 @@ class NamedApplicationTest {
 
     /** The trial takes ten seconds. */
     @Test
-    @Tag("thorough")
+    @Tag("applications")
     void theFileOfAnApplicationIsTried() {
         send("team", "tried=new", "").statusCode(422);
 

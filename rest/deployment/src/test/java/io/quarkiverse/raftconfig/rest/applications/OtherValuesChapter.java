@@ -22,7 +22,7 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
 /** The values of properties that the application declares and nobody has stored. */
-@Tag("thorough")
+@Tag("applications")
 @Chapter(of = LoginsTest.class)
 public class OtherValuesChapter {
     private static final String EFFECTIVE = "/raft-config/v1/nodes/a/effective";

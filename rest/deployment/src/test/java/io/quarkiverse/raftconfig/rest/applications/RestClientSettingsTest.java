@@ -22,7 +22,7 @@ import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** Quarkus converts the settings of REST clients when it starts, so an invalid one would prevent that. */
-@Tag("thorough")
+@Tag("applications")
 class RestClientSettingsTest {
     private static final String PROPERTY = "/raft-config/v1/properties/{name}";
     private static final String BANK = "io.quarkiverse.raftconfig.rest.applications.RestClientSettingsTest$Bank";

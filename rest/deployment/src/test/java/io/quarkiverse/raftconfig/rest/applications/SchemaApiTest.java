@@ -67,7 +67,7 @@ import io.smallrye.config.WithName;
 import io.smallrye.config.WithParentName;
 
 /** Values are checked against the declarations of the application, and responses show when a change takes effect. */
-@Tag("thorough")
+@Tag("applications")
 class SchemaApiTest {
     private static final String API = "/raft-config/v1/";
     private static final String ONE = API + "properties/{name}";

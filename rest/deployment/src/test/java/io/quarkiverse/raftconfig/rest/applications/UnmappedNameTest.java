@@ -30,7 +30,7 @@ import io.smallrye.config.ConfigMapping;
  * A name that a newer build has written below a mapping does not prevent this build from starting, so a release can be
  * reverted.
  */
-@Tag("thorough")
+@Tag("applications")
 class UnmappedNameTest {
     private static final Path DIRECTORY = StoredState.newDirectory();
 

@@ -24,7 +24,7 @@ import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 
 /** Operations on the members of a one-node cluster. {@code MembershipIT} changes the members of larger clusters. */
-@Tag("thorough")
+@Tag("applications")
 @Chapter(of = PlainApplicationTest.class)
 public class MembersApiChapter {
     private static final String API = "/raft-config/v1";

@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** Runs the code of docs/java-api.md. */
-@Tag("thorough")
+@Tag("applications")
 class JavaApiPageTest {
     private static final Path PAGE = Path.of("../../docs/java-api.md");
     private static final Path SOURCES = Path.of("src/test/java/io/quarkiverse/raftconfig/rest/docs");

@@ -26,7 +26,7 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.response.ValidatableResponse;
 
 /** The health check for trials in the page about trials, in an application without customers. */
-@Tag("thorough")
+@Tag("applications")
 class TrialCheckTest {
     private static final Path PAGE = Path.of("../../docs/trials.md");
     private static final Path CHECK = Path.of("src/test/java/io/quarkiverse/raftconfig/rest/docs/PaymentCheck.java");

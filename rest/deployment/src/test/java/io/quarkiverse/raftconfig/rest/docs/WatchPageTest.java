@@ -21,7 +21,7 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
 
 /** Runs the script in {@code docs/watch.md} with the {@code EventSource} of Node.js, which behaves like that of a browser. */
-@Tag("thorough")
+@Tag("applications")
 class WatchPageTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String EVENT_SOURCE = "--experimental-eventsource";

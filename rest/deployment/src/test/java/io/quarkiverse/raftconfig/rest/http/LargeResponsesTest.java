@@ -23,7 +23,7 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.response.Response;
 
 /** Only a few large responses are sent at a time, because each of them needs memory until the client has read it. */
-@Tag("thorough")
+@Tag("applications")
 class LargeResponsesTest {
     private static final String V1 = "/raft-config/v1";
     private static final String LIST = V1 + "/properties";

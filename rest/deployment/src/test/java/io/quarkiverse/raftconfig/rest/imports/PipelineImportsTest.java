@@ -344,7 +344,7 @@ class PipelineImportsTest {
 
     /** The trial takes ten seconds. */
     @Test
-    @Tag("thorough")
+    @Tag("applications")
     void oneFileIsOneRevisionAlthoughOnlySomeOfItsValuesCanBeTried() {
         long before = store.snapshot().revision();
 

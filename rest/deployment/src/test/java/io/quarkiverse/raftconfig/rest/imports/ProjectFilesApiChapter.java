@@ -37,7 +37,7 @@ import io.smallrye.config.WithDefault;
 import io.smallrye.config.WithParentName;
 
 /** Imports of configuration files as projects and editors write them. */
-@Tag("thorough")
+@Tag("applications")
 @Chapter(of = PlainApplicationTest.class)
 public class ProjectFilesApiChapter {
     private static final String V1 = "/raft-config/v1";

@@ -29,8 +29,7 @@ import io.smallrye.config.ConfigValue;
  * Imports configuration files of other projects, which are not part of this repository, with one command each. CONTRIBUTING.md
  * has the command that runs this test.
  */
-@EnabledIfSystemProperty(named = "raft.public-files", matches = ".+", disabledReason = "no -Draft.public-files=DIR names a folder "
-        + "with .properties, .yaml and .yml files")
+@EnabledIfSystemProperty(named = "raft.public-files", matches = ".+", disabledReason = "runs by hand, with -Draft.public-files=DIR")
 class PublicFilesTest {
     private static final String V1 = "/raft-config/v1";
 

@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.testing.StoredState;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** Values that are injected before the node starts do not prevent the application from starting, whatever the store has. */
-@Tag("thorough")
+@Tag("applications")
 class EarlyInjectionTest {
     private static final Path DIRECTORY = StoredState.newDirectory();
 

@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.rest.ConfigResource;
 import io.quarkiverse.raftconfig.testing.StoredState;
 import io.quarkus.test.QuarkusDevModeTest;
 
-@Tag("thorough")
+@Tag("applications")
 class LiveBeansDevTest {
     @RegisterExtension
     static final QuarkusDevModeTest APPLICATION = new QuarkusDevModeTest().withApplicationRoot(jar -> jar

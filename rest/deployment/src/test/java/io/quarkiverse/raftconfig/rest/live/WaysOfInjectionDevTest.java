@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import io.quarkus.test.QuarkusDevModeTest;
 
 /** Which ways of injection see a change, in dev mode. */
-@Tag("thorough")
+@Tag("applications")
 class WaysOfInjectionDevTest {
     @RegisterExtension
     static final QuarkusDevModeTest APPLICATION = new QuarkusDevModeTest().withApplicationRoot(Ways::application);

@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.testing.StoredState;
 import io.quarkus.test.QuarkusProdModeTest;
 
 /** Which ways of injection see a change, in the packaged application. */
-@Tag("thorough")
+@Tag("applications")
 class WaysOfInjectionProdTest {
     @RegisterExtension
     static final QuarkusProdModeTest APPLICATION = new QuarkusProdModeTest()

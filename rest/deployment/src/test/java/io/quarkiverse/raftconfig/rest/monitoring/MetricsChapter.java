@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.rest.OtherExtensionsTest;
 import io.quarkiverse.raftconfig.testing.Chapter;
 
 /** An application with a registry has the metrics that {@code docs/metrics.md} lists. */
-@Tag("thorough")
+@Tag("applications")
 @Chapter(of = OtherExtensionsTest.class)
 public class MetricsChapter {
     private static final Path PAGE = Path.of("../../docs/metrics.md");

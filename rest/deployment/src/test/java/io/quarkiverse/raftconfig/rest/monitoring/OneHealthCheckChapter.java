@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.rest.OtherExtensionsTest;
 import io.quarkiverse.raftconfig.testing.Chapter;
 
 /** Applications turn off single health checks by the names of their classes. */
-@Tag("thorough")
+@Tag("applications")
 @Chapter(of = OtherExtensionsTest.class)
 public class OneHealthCheckChapter {
     @Test

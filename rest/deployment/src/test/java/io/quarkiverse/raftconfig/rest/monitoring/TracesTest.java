@@ -19,7 +19,7 @@ import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** An application with {@code quarkus-opentelemetry} shows writes in its traces, without a setting of this extension. */
-@Tag("thorough")
+@Tag("applications")
 class TracesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.rest.OtherExtensionsTest;
 import io.quarkiverse.raftconfig.testing.Chapter;
 
 /** An application can serve the API, and leave it out of its OpenAPI document. */
-@Tag("thorough")
+@Tag("applications")
 @Chapter(of = OtherExtensionsTest.class)
 public class OpenApiLeftOutChapter {
     @Test

@@ -29,7 +29,7 @@ import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 
 /** The OpenAPI document of an application includes this API at its configured path, next to the application's own. */
-@Tag("thorough")
+@Tag("applications")
 class OpenApiTest {
     private static final Set<String> VERBS = Set.of("get", "put", "post", "patch", "delete", "head", "options", "trace");
     /** The client begins each path with the root path of the application. */

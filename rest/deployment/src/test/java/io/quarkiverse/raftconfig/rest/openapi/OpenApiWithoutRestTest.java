@@ -16,7 +16,7 @@ import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** The OpenAPI document does not have the API if it is disabled. */
-@Tag("thorough")
+@Tag("applications")
 class OpenApiWithoutRestTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()

@@ -394,7 +394,7 @@ class ApprovalsTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("applications")
     void aTrialBeginsWithTheApproval() {
         // given a proposal to change a property that the application uses
         long proposal = proposed(text("5").put(DAYS + "?trial=10s").then().body("proposal.trial", equalTo("10s")));
@@ -406,7 +406,7 @@ class ApprovalsTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("applications")
     void aSecondApprovalCanAcceptThatNobodyUsesTheValue() {
         // given a proposal whose trial has failed, because nobody uses the shop
         long proposal = proposed(text("5").put(DAYS + "?trial=10s").then());

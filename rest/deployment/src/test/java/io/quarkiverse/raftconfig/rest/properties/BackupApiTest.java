@@ -37,7 +37,7 @@ import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 
 /** Backup and restore. */
-@Tag("thorough")
+@Tag("applications")
 class BackupApiTest {
     private static final String BACKUP = "/raft-config/v1/backup";
     private static final String RESTORE = "/raft-config/v1/restore";

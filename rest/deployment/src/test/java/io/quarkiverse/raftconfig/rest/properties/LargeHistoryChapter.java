@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.testing.Chapter;
 import io.restassured.http.ContentType;
 
 /** Revisions with thousands of changes. */
-@Tag("thorough")
+@Tag("applications")
 @Chapter(of = PlainApplicationTest.class)
 public class LargeHistoryChapter {
     private static final String V1 = "/raft-config/v1";

@@ -36,7 +36,7 @@ import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 
 /** Properties that people must try before they write them: {@code names.trial}. */
-@Tag("thorough")
+@Tag("applications")
 @Chapter(of = LoginsTest.class)
 public class RequiredTrialsChapter {
     private static final String API = "/raft-config/v1/";

@@ -47,7 +47,7 @@ import io.restassured.RestAssured;
 import io.restassured.response.Response;
 
 /** An application with one replica tries values on itself before they are written. */
-@Tag("thorough")
+@Tag("applications")
 class TrialApiTest {
     private static final WriteOptions TRIED = WriteOptions.DEFAULTS.withTrial(Duration.ofSeconds(10))
             .acceptingUnjudged();

@@ -40,7 +40,7 @@ import io.restassured.specification.RequestSpecification;
  * Two people send random requests. Whatever these are, no property in {@code names.approval} ever has a value that only one of
  * them has seen.
  */
-@Tag("thorough")
+@Tag("applications")
 class TwoPeopleTest {
     private static final int REQUESTS = 100;
     private static final List<String> PEOPLE = List.of("ann", "ben");

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** A follower that has started without any member. */
-@Tag("thorough")
+@Tag("applications")
 class DeployedValuesTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()

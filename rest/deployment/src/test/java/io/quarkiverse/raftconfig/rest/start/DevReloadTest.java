@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.testing.StoredState;
 import io.quarkus.test.QuarkusDevModeTest;
 
 /** On a reload in dev mode, the node stops with the application, and the next node can use its port and directory. */
-@Tag("thorough")
+@Tag("applications")
 class DevReloadTest {
     private static final Path DIRECTORY = StoredState.newDirectory();
     private static final int PORT = Ports.free();

@@ -27,7 +27,7 @@ import io.quarkus.test.ProdModeTestResults;
 import io.quarkus.test.QuarkusProdModeTest;
 
 /** A packaged application in production: the sources of its values, and settings that prevent its start. */
-@Tag("thorough")
+@Tag("applications")
 class ProductionTest {
     private static final Path AT_BUILD = StoredState.newDirectory();
 

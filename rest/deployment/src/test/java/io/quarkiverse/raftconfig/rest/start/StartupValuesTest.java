@@ -35,7 +35,7 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
 /** A replicated value that prevents a packaged application from starting, and the solution that the error message names. */
-@Tag("thorough")
+@Tag("applications")
 class StartupValuesTest {
     private static final String PROPERTIES = "/raft-config/v1/properties/";
 

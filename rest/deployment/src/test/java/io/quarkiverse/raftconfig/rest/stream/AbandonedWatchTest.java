@@ -20,7 +20,7 @@ import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.restassured.RestAssured;
 
 /** A client that disconnects before its watch starts does not keep the watch open. */
-@Tag("thorough")
+@Tag("applications")
 class AbandonedWatchTest {
     private static final String V1 = "/raft-config/v1/";
     private static final String SLOW = "Slow";

@@ -20,7 +20,7 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
 
 /** Clients that stop reading are disconnected, and do not block others. */
-@Tag("thorough")
+@Tag("applications")
 class StuckReaderTest {
     private static final String BACKUP = "/raft-config/v1/backup";
 

@@ -118,8 +118,7 @@ class SameAsQuarkusTest {
 
     /** Reads files of other projects. CONTRIBUTING.md shows how to run this. */
     @Test
-    @EnabledIfSystemProperty(named = "raft.public-files", matches = ".+", disabledReason = "no -Draft.public-files=DIR names a "
-            + "folder with .properties, .yaml and .yml files")
+    @EnabledIfSystemProperty(named = "raft.public-files", matches = ".+", disabledReason = "runs by hand, with -Draft.public-files=DIR")
     void readsPublicFilesLikeQuarkus() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of(System.getProperty("raft.public-files")))) {
             for (Path file : files.filter(it -> it.toString().matches(".*\\.(properties|ya?ml)")).toList()) {

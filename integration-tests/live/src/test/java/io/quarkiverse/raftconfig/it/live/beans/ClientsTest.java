@@ -280,7 +280,7 @@ class ClientsTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("applications")
     void aThousandTransactionsTearNoCallAndLeaveNothingBehind() {
         // given constant calls
         AtomicBoolean isWriting = new AtomicBoolean(true);

@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.it.Ports;
  * A twin that follows another application gets the same answers for its own properties as a member does, and behaves the same.
  * {@link TwinsIT} shows that the member is right. The name of each follower is its value of {@code quarkus.raft-config.live}.
  */
-@Tag("thorough")
+@Tag("restarts")
 class FollowingTwinsIT {
 
     private static final String SETTING = "quarkus.raft-config.";

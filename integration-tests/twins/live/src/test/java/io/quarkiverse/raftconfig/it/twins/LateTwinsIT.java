@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.it.Ports;
 /**
  * Beans that stay are created during a trial, or on only one of two instances. The judge is a twin without the extension.
  */
-@Tag("thorough")
+@Tag("restarts")
 class LateTwinsIT {
     private static final String SETTING = "quarkus.raft-config.";
     private static final String SECRET = UUID.randomUUID().toString();

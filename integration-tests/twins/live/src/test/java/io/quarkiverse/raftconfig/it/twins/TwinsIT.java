@@ -81,7 +81,7 @@ class TwinsIT {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("restarts")
     void manyChangesAndRemovalsLoseNothingWhenTheOldInstancesAreDestroyed() throws Exception {
         use();
 
