@@ -1,25 +1,65 @@
+# Runs the stages of .ci/run, each as a job of its own: the usual ones for each change, and all of them each night and before a release.
 name: Build
 
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+    inputs:
+      stages:
+        description: The names of stages, or "all"
+        type: string
+        default: all
   workflow_call:
+    inputs:
+      stages:
+        type: string
+        required: true
 
 permissions:
   contents: read
 
 concurrency:
-  group: build-${{ github.ref }}
+  group: build-${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  test:
+  stages:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v7
         with:
+          persist-credentials: false
+      - id: list
+        run: |
+          read -r -a stages <<< "$STAGES"
+          names=$(.ci/run --list "${stages[@]}")
+          echo "names=$(jq -Rnc '[inputs]' <<< "$names")" >> "$GITHUB_OUTPUT"
+        env:
+          STAGES: ${{ github.event_name == 'schedule' && 'all' || inputs.stages }}
+
+  test:
+    needs: stages
+    name: ${{ matrix.stage }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: ${{ fromJSON(needs.stages.outputs.names) }}
+    env:
+      STAGE: ${{ matrix.stage }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # The rolling updates build released commits.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
@@ -29,17 +69,32 @@ jobs:
             25
             17
           cache: maven
-      - run: .ci/run
+      - if: matrix.stage == 'native'
+        uses: graalvm/setup-graalvm@v1
+        with: { distribution: graalvm-community, java-version: 25, set-java-home: false }
+      - if: matrix.stage == 'static' || matrix.stage == 'kubernetes'
+        uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
+      - if: matrix.stage != 'kubernetes'
+        run: .ci/run "$STAGE"
+      - if: matrix.stage == 'kubernetes'
+        run: |
+          # The images of the test are made of Debian's packages.
+          sudo apt-get update -qq && sudo apt-get install -y -qq debian-archive-keyring
+          sudo --preserve-env=CI,JAVA_HOME env "PATH=$PATH" .ci/run kubernetes
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-reports
+          name: reports-${{ matrix.stage }}
           path: |
-            **/target/*-reports/
-            integration-tests/cluster/target/clusters/**/*.log
+            */target/*-reports/
+            */*/target/*-reports/
+            integration-tests/twins/live/target/**/*-reports/
+            integration-tests/*/target/clusters/**/*.log
+            integration-tests/console/target/failures/
           retention-days: 7
 
-  package:
+  image:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
@@ -50,11 +105,6 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - name: Check that two releases have the same bytes
-        run: |
-          .ci/release 0.0.0 target/first -Dgpg.skip
-          .ci/release 0.0.0 target/second -Dgpg.skip
-          diff -r target/first/repository target/second/repository
       - name: Build the image of the store
         run: |
           ./mvnw -B package -Dquickly -pl store -am

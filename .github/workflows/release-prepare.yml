@@ -23,6 +23,13 @@ jobs:
     if: github.event.action != 'closed'
     uses: quarkiverse/.github/.github/workflows/pre-release.yml@main
 
+  # Before the tag exists, so that a failure leaves nothing to clean up.
+  build:
+    if: github.event.action != 'closed'
+    uses: ./.github/workflows/build.yml
+    with:
+      stages: all
+
   prepare:
     needs: quarkus
     if: github.event.pull_request.merged

@@ -26,6 +26,8 @@ jobs:
   build:
     needs: version
     uses: ./.github/workflows/build.yml
+    with:
+      stages: all
 
   # Quarkiverse signs the files, and uploads them to Maven Central.
   publish:
