@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Every link of the documentation leads to a file and a heading, and every class that it names exists. */
 class DocsTest {
     private static final Path ROOT = Path.of("..");
-    private static final List<Path> SOURCES = List.of(sources("runtime"), sources("rest/runtime"));
+    private static final List<Path> SOURCES = List.of(sources("runtime"), sources("rest/runtime"), sources("cli"));
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:\\s]*)(?:#([^)]*))?\\)");
     private static final Pattern CLASS = Pattern.compile("`((?:[a-z]+/)+[A-Z]\\w+)(?:\\.\\w+)?`");
     private static final Pattern CODE_BLOCK = Pattern.compile("^```\\w*$.*?^```$", Pattern.DOTALL | Pattern.MULTILINE);

@@ -7,6 +7,7 @@ import static io.quarkiverse.raftconfig.it.cluster.Operator.rejected;
 import static io.quarkiverse.raftconfig.it.cluster.Operator.soon;
 import static io.quarkiverse.raftconfig.it.cluster.Operator.texts;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -22,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * A rolling update of a shared store from a version whose followers check only types, such as 35473508. Run by the profile
- * {@code released}. Each follower is an application of its own, and accepts only numbers as banner.
+ * A rolling update of a shared store from a version that has followers. Each follower is an application of its own, and
+ * accepts only numbers as banner.
  *
  * <pre>
  * a ← orders
@@ -53,8 +54,9 @@ class ReleasedFollowersIT {
 
     @Test
     void eachMixOfVersionsChecksWhatItCanAndListsTheRest() throws IOException {
-        // given members of the released version, and followers of both
+        // given members of a released version whose followers check only types, such as 35473508, and followers of both versions
         startMembers();
+        assumeFalse(hasAllChecks(), "This version already makes all checks.");
         first.write("shop.banner=0");
         Path current = followers.withNumberAsBanner();
         Replica orders = follower("orders", current, members.get(0));
@@ -85,7 +87,41 @@ class ReleasedFollowersIT {
         soon().untilAsserted(() -> assertThat(first.get("applications").path("applications").findValuesAsText("name"))
                 .containsExactly("billing", "orders", "reports", "shop", "stock"));
 
-        // and no node has closed a link because of what another one has sent
+        assertNoLinkWasClosedAsMalformed();
+    }
+
+    @Test
+    void rejectionsReachTheWriterThroughEachMixOfVersions() throws IOException {
+        // given members of a released version that makes all checks, and followers of both versions
+        startMembers();
+        assumeTrue(hasAllChecks(), "This version checks only types.");
+        first.write("shop.banner=0");
+        Path current = followers.withNumberAsBanner();
+        follower("orders", current, members.get(0));
+        Replica billing = follower("billing", followers.withNumberAs("shop.banner", ReleasedApp.jar()), members.get(0));
+        Followers.serve(billing);
+        follower("stock", current, billing);
+        follower("reports", current, members.get(2));
+        applications.forEach(Replica::start);
+        applications.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
+        assertTypesAreCheckedAndValuesArrive();
+
+        // when the nodes are updated one by one, then each application still rejects wrong values and names
+        for (Replica member : members) {
+            update(member, ThreeReplicas.app());
+            assertFullyChecked(applications);
+        }
+        update(billing, current);
+        assertFullyChecked(applications);
+
+        assertNoLinkWasClosedAsMalformed();
+    }
+
+    private boolean hasAllChecks() {
+        return first.member().get(API + "applications").status() != 404;
+    }
+
+    private void assertNoLinkWasClosedAsMalformed() throws IOException {
         for (Replica node : Stream.concat(members.stream(), applications.stream()).toList()) {
             assertThat(Files.readAllLines(node.log())).as(node.id())
                     .noneMatch(it -> it.matches("(?i).*(can't be read|can't read|malformed).*"));
@@ -103,7 +139,6 @@ class ReleasedFollowersIT {
         // From their update on. Otherwise they would check the names of the released follower as their own.
         members.forEach(it -> it.set(SETTING + "followers.settings", "true"));
         assumeTrue(first.member().status().json().has("followers"), "This version has no followers.");
-        assumeTrue(first.member().get(API + "applications").status() == 404, "This version already makes all checks.");
     }
 
     private Replica follower(String application, Path app, Replica source) {
