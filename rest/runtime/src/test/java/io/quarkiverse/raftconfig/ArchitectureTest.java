@@ -110,8 +110,9 @@ class ArchitectureTest {
         arrows.put(".properties.secrets",
                 List.of(ROOT, ours("properties.name"), ours("raft.codec"), ours("properties.state"), "javax.crypto..",
                         "org.jboss.logging.."));
-        arrows.put(".cluster.node.call", and(node, "cluster.node", "cluster.node.trial", "cluster.follow", "cluster.ask",
-                "cluster.ask.model"));
+        arrows.put(".cluster.node.call",
+                and(node, "cluster.node", "cluster.node.feed", "cluster.node.trial", "cluster.follow", "cluster.ask",
+                        "cluster.ask.model"));
         arrows.put(".writes",
                 with(and(node, "properties.name", "cluster.node", "cluster.node.call", "cluster.node.feed",
                         "cluster.node.trial", "properties.secrets", "cluster.follow", "cluster.trial", "cluster.ask",

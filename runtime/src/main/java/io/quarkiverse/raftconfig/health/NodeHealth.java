@@ -9,9 +9,6 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Read
 public interface NodeHealth {
     NodeStatus status();
 
-    /** As {@link io.quarkiverse.raftconfig.cluster.node.Node#ageMillis}. */
-    long ageMillis();
-
     /** Whether the application is shutting down. */
     boolean stopping();
 
@@ -20,9 +17,6 @@ public interface NodeHealth {
 
     /** Whether the node has had the current values since its start or, as a follower, has waited for them in vain. */
     boolean hasSettled();
-
-    /** Whether this is a follower whose address or credentials have turned out to be wrong, or whose token was withdrawn. */
-    boolean isRejected();
 
     /** Which replicated values the application gets: {@code all}, {@code none}, or those of a revision. */
     String startupValues();

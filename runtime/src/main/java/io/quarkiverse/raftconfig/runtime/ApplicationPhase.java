@@ -19,8 +19,10 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -111,7 +113,8 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
         boolean isShared = hasName() || settings.followers().settings();
         return new LocalChecks(schema, uses, values,
                 new NextStart(schema, dependents, hypothetical, values, new MappingValidator(() -> validator)),
-                profile -> isShared || node.isProfileOfAnother(profile), settings.followers().settings());
+                profile -> isShared || (node instanceof MemberNode member && member.applications().isProfileOfAnother(profile)),
+                settings.followers().settings());
     }
 
     private boolean hasName() {
@@ -192,12 +195,12 @@ record ApplicationPhase(ConfigPhase configPhase, Dependents dependents, Readers 
             OldValuesWatch watch = new OldValuesWatch(this, workers);
             sourcePhase.afterEachChange(watch::changed);
             sourcePhase.embedded().onNotifier(() -> watch.changed(sourcePhase.view().now()));
-            if (node.isFollower()) {
-                watch.pollFailures();
+            if (node instanceof FollowerNode follower) {
+                watch.pollFailures(follower);
             }
-        } else if (node.isFollower()) {
+        } else if (node instanceof FollowerNode follower) {
             // The application sees no changes, so one report is enough.
-            Loop.unlessStopped(() -> node.reportCondition(condition()));
+            Loop.unlessStopped(() -> follower.reportCondition(condition()));
         }
         if (node.isFollower()) {
             Loop.unlessStopped(() -> workers.execute(this::warmUpChecks));

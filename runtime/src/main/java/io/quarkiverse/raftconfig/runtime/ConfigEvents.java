@@ -18,8 +18,8 @@ import io.quarkiverse.raftconfig.LeadershipChanged;
 import io.quarkiverse.raftconfig.OnPrefix;
 import io.quarkiverse.raftconfig.OnProperty;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
@@ -78,8 +78,12 @@ public class ConfigEvents {
         node.node().addListener(listener);
         node.onNotifier(() -> {
             afterParts.accept(sourcePhase.values().state().get());
-            NodeStatus status = node.status();
-            listener.leaderChanged(status.leader(), status.term());
+            if (node.status() instanceof MemberStatus member) {
+                listener.leaderChanged(member.leader(), member.term());
+            } else {
+                // A follower never learns of a leader, but its observers get a first event too.
+                listener.leaderChanged(null, 0);
+            }
         });
     }
 

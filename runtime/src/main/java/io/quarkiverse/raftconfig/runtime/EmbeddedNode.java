@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.disk.LastStart;
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
@@ -154,11 +154,10 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
      */
     void applicationStops(Runnable goOn) {
         stopping = true;
-        Cluster cluster = node.cluster();
-        if (cluster == null) {
-            goOn.run();
+        if (node instanceof MemberNode member) {
+            member.delayStop(settings.mapping().shutdown().majorityTimeout().toMillis()).thenRun(goOn);
         } else {
-            cluster.delayStop(settings.mapping().shutdown().majorityTimeout().toMillis()).thenRun(goOn);
+            goOn.run();
         }
     }
 
@@ -205,11 +204,6 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
     }
 
     @Override
-    public long ageMillis() {
-        return node.ageMillis();
-    }
-
-    @Override
     public boolean stopping() {
         return stopping;
     }
@@ -217,11 +211,6 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
     @Override
     public Readiness readiness() {
         return settings.readiness();
-    }
-
-    @Override
-    public boolean isRejected() {
-        return node instanceof FollowerNode follower && follower.isRejected();
     }
 
     @Override

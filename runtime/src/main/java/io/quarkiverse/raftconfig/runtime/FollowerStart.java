@@ -40,7 +40,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
      * @param cleanups gets what must be closed if the start fails
      * @throws ConfigurationException if a setting, or what it names, can't be used
      */
-    static EmbeddedNode begin(Settings settings, NameRules names, NodeId self, Cleanups cleanups) {
+    static StartedNode<FollowerNode> begin(Settings settings, NameRules names, NodeId self, Cleanups cleanups) {
         try {
             Path path = settings.dataDir();
             FollowerDirectory directory = path == null ? null : FollowerDirectory.open(path);
@@ -56,7 +56,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
         }
     }
 
-    private EmbeddedNode begin(NameRules names, @Nullable FollowerDirectory directory)
+    private StartedNode<FollowerNode> begin(NameRules names, @Nullable FollowerDirectory directory)
             throws IOException, GeneralSecurityException {
         RaftConfigSettings.Followers followers = settings.mapping().followers();
         boolean serves = followers.port().isPresent();
@@ -72,7 +72,8 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
                 settings.scope(), random);
         node.start(directory == null ? null : kept(directory), settings.follow(), serves ? ownHost() : null, random);
 
-        return new EmbeddedNode(settings, () -> release(self, directory), loop, threads, node, encryption, times, null);
+        return new StartedNode<>(node,
+                new EmbeddedNode(settings, () -> release(self, directory), loop, threads, node, encryption, times, null));
     }
 
     private String scopeText() {

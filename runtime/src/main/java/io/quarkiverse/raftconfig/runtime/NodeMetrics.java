@@ -13,9 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -41,26 +44,28 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
 
     void register() {
         status("leader.known", "1 if this node knows a leader or, on a follower, if a member confirms its values; else 0",
-                status -> flag(status.leader() != null || (status.isFollower() && status.caughtUp())));
+                status -> flag(status instanceof MemberStatus member ? member.leader() != null : status.caughtUp()));
         status("leading", "1 on the leader, else 0", status -> flag(status.role() == Role.LEADER));
         listenToNode();
-        status("term", "The term of the algorithm, which rises with each election", NodeStatus::term);
-        status("voters", "The members whose votes count", NodeStatus::voters);
-        status("voters.reachable", "The voters that are connected to this node, itself included", NodeStatus::reachableVoters);
-        status("commit.index", "The last log entry that this node knows to be committed", NodeStatus::commitIndex);
+        ofMember("term", "The term of the algorithm, which rises with each election", MemberStatus::term);
+        ofMember("voters", "The members whose votes count", MemberStatus::voters);
+        ofMember("voters.reachable", "The voters that are connected to this node, itself included",
+                MemberStatus::reachableVoters);
+        status("commit.index", "The last log entry that this node knows to be committed",
+                status -> status instanceof MemberStatus member ? member.commitIndex() : status.lastApplied());
         status("applied.index", "The last log entry that this node has applied", NodeStatus::lastApplied);
         status("caught.up", "1 if this node has the current values, else 0", status -> flag(status.caughtUp()));
-        status("degraded", "1 if this node rejects writes or has stopped participating, else 0",
+        ofMember("degraded", "1 if this node rejects writes or has stopped participating, else 0",
                 status -> flag(status.degraded() != null));
-        status("state.differs", "1 while the values of this node differ from those of a majority, else 0",
+        ofMember("state.differs", "1 while the values of this node differ from those of a majority, else 0",
                 status -> flag(Degradation.OTHER_STATE.equals(status.degradation())));
         status("revision", "The revision of the configuration on this node", NodeStatus::revision);
         sizes();
         gauge("writes.pending", "The writes through this node that wait for their outcome", node.node()::writesInProgress);
         gauge("reads.pending", "The reads through this node that wait for the leader", node.node()::readsInProgress);
         gauge("state.age.seconds", "For how long no member has confirmed the values of a follower; 0 on a member",
-                () -> node.node().ageMillis() / 1000.0);
-        gauge("state.age", "The same in milliseconds", node.node()::ageMillis);
+                () -> ageMillis() / 1000.0);
+        gauge("state.age", "The same in milliseconds", this::ageMillis);
         gauge("followers", "The nodes that follow this one, directly or through others",
                 () -> node.node().followers().total().followers());
         gauge("values.stale",
@@ -88,7 +93,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
         gauge("properties.limit", "The most properties that the store takes", limits::properties);
         builder("state.size", "The size of all properties").unit(BYTES).buildGauge(() -> node.node().state().sizeBytes());
         builder("state.limit", "The most that all properties may take").unit(BYTES).buildGauge(limits::bytes);
-        builder("log.size", "The size of the log").unit(BYTES).buildGauge(() -> node.status().logBytes());
+        builder("log.size", "The size of the log").unit(BYTES).buildGauge(ofMember(MemberStatus::logBytes));
         builder("log.limit", "The size of the log at which writes are rejected").unit(BYTES).buildGauge(() -> logBytesMax);
         gauge("watches", "The open watches", node::openWatches);
         gauge("watches.limit", "The most watches that may be open", () -> watchesMax);
@@ -138,7 +143,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
     /** The first time that a peer answers, its other metric is registered too. */
     private MetricsFactory.TimeRecorder roundTrip(NodeId peer) {
         builder("peer.lag", "On the leader, the log entries that a peer is not known to have").tag("peer", peer.value())
-                .buildGauge(() -> lag(node.status(), peer));
+                .buildGauge(() -> node.status() instanceof MemberStatus member ? lag(member, peer) : Double.NaN);
         return builder("peer.round.trip", "The time until a peer answers a ping").tag("peer", peer.value()).buildTimer();
     }
 
@@ -156,11 +161,11 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
     }
 
     private boolean isPeer(String nodeId) {
-        return node.status().peers().containsKey(new NodeId(nodeId));
+        return node.status() instanceof MemberStatus member && member.peers().containsKey(new NodeId(nodeId));
     }
 
-    private static double lag(NodeStatus status, NodeId peer) {
-        NodeStatus.Peer peerStatus = status.peers().get(peer);
+    private static double lag(MemberStatus status, NodeId peer) {
+        PeerStatus peerStatus = status.peers().get(peer);
         return peerStatus == null || peerStatus.matchIndex() < 0 ? Double.NaN : status.lastLogIndex() - peerStatus.matchIndex();
     }
 
@@ -174,6 +179,19 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
 
     private void status(String name, String description, Function<NodeStatus, Number> value) {
         gauge(name, description, () -> value.apply(node.status()));
+    }
+
+    private void ofMember(String name, String description, Function<MemberStatus, Number> value) {
+        gauge(name, description, ofMember(value));
+    }
+
+    /** Both roles have the same metrics. What only a member has is 0 on a follower. */
+    private Supplier<Number> ofMember(Function<MemberStatus, Number> value) {
+        return () -> node.status() instanceof MemberStatus member ? value.apply(member) : 0;
+    }
+
+    private long ageMillis() {
+        return node.node() instanceof FollowerNode follower ? follower.ageMillis() : 0;
     }
 
     private void gauge(String name, String description, Supplier<Number> value) {

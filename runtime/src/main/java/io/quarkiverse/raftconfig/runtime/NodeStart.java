@@ -31,7 +31,9 @@ import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.PeersNotAllowedException;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
@@ -106,9 +108,9 @@ final class NodeStart {
         }
         DataDirectory directory = DataDirectory.of(settings.dataDir());
         cleanups.add(directory::release);
-        EmbeddedNode node;
+        StartedNode<RaftNode> started;
         try {
-            node = begin(directory);
+            started = begin(directory);
         } catch (StoreDamagedException e) {
             throw refused(e, "data-dir");
         } catch (PeersNotAllowedException e) {
@@ -116,10 +118,13 @@ final class NodeStart {
                     "With the data in " + directory.path() + ", " + e.getMessage() + ". " + TlsSettings.REQUIRED
                             + ".");
         }
-        warnOfPlainText(node.status());
-        warnOfOtherPort(node.status().identity().nodeId());
-        await(node);
-        NodeStatus status = node.status();
+        RaftNode member = started.node();
+        EmbeddedNode node = started.embedded();
+        warnOfPlainText(member.status());
+        warnOfOtherPort(member.status().identity().nodeId());
+        awaitState(node);
+        prepareApplicationStart(node);
+        MemberStatus status = member.status();
         warnOfSiblings(status, directory);
         RaftConfigLog.LOG.started(name(status), directory.path().toString(), status.revision(),
                 status.membership().voters().size());
@@ -128,14 +133,24 @@ final class NodeStart {
 
     private EmbeddedNode startFollower() {
         NodeId name = settings.nodeId() != null ? settings.nodeId() : defaultName();
-        EmbeddedNode node = FollowerStart.begin(settings, names, name, cleanups);
+        StartedNode<FollowerNode> started = FollowerStart.begin(settings, names, name, cleanups);
+        FollowerNode follower = started.node();
+        EmbeddedNode node = started.embedded();
         cleanups.replaceAllBy(node::close);
-        await(node);
+        if (settings.mapping().startup().mode() == Mode.BEST_EFFORT) {
+            awaitValuesIfAny(node, follower);
+        } else {
+            awaitState(node);
+        }
+        if (settings.scope() != null && node.status().hasState()) {
+            requireKnownToken(node, follower);
+        }
+        prepareApplicationStart(node);
         if (!node.status().hasState()) {
             RaftConfigLog.LOG.startsWithDeployedValues(name.value(), settings.follow().isEmpty() ? key("follow") + " is not set"
                     : "it still waits for " + node.status().waitingFor() + " at " + String.join(", ", settings.follow()));
         }
-        CompletableFuture<Void> connected = ((FollowerNode) node.node()).connected().toCompletableFuture();
+        CompletableFuture<Void> connected = follower.connected().toCompletableFuture();
         if (node.status().hasState() && !connected.isDone()) {
             RaftConfigLog.LOG.startsUnconfirmed(name.value(), node.status().revision());
         }
@@ -144,8 +159,8 @@ final class NodeStart {
     }
 
     /** The values of a data directory are for an outage. They must not let an application start whose token was withdrawn. */
-    private void requireKnownToken(EmbeddedNode node) {
-        CompletableFuture<Void> answer = ((FollowerNode) node.node()).firstAnswer().toCompletableFuture().copy();
+    private void requireKnownToken(EmbeddedNode node, FollowerNode follower) {
+        CompletableFuture<Void> answer = follower.firstAnswer().toCompletableFuture().copy();
         awaitOrStop(node, answer.completeOnTimeout(null, CURRENT_MILLIS, TimeUnit.MILLISECONDS), "the check of its token",
                 Long.MAX_VALUE);
     }
@@ -158,7 +173,7 @@ final class NodeStart {
                 .orElse("The application has no name (" + key("application") + ")"));
     }
 
-    private EmbeddedNode begin(DataDirectory directory) {
+    private StartedNode<RaftNode> begin(DataDirectory directory) {
         NodeThreads threads = new NodeThreads();
         cleanups.add(threads.lanes().close());
         EarlyCredentials early = new EarlyCredentials(settings.tls(), settings.nodeId());
@@ -205,10 +220,10 @@ final class NodeStart {
         if (settings.followersPort().isPresent()) {
             node.servesAt(FollowersPort.open(settings, name, raft, credentials, encryption));
         }
-        return node;
+        return new StartedNode<>(raft, node);
     }
 
-    private static Map<String, Optional<List<Integer>>> shown(PeerKeys keys, NodeStatus status) {
+    private static Map<String, Optional<List<Integer>>> shown(PeerKeys keys, MemberStatus status) {
         Map<String, Optional<List<Integer>>> shown = new TreeMap<>();
         status.membership().replicas().stream().map(ReplicaId::node).filter(it -> !it.equals(status.identity().nodeId()))
                 .forEach(it -> shown.put(it.value(), Optional.ofNullable(keys.of(it))));
@@ -280,7 +295,7 @@ final class NodeStart {
     }
 
     /** Warns if this node may have founded a separate cluster by mistake. Such nodes all report that they are ready. */
-    private void warnOfSiblings(NodeStatus status, DataDirectory directory) {
+    private void warnOfSiblings(MemberStatus status, DataDirectory directory) {
         String sign = siblings();
         boolean isAlone = status.membership().replicas().size() == 1 && settings.members().isEmpty()
                 && settings.join().isEmpty();
@@ -302,7 +317,7 @@ final class NodeStart {
         return null;
     }
 
-    private void warnOfPlainText(NodeStatus status) {
+    private void warnOfPlainText(MemberStatus status) {
         boolean hasPeers = settings.members().size() > 1 || !settings.join().isEmpty() || !status.peers().isEmpty();
         if (settings.launchMode() == LaunchMode.NORMAL && hasPeers && settings.tls().plainText()) {
             int port = settings.mapping().peer().port();
@@ -322,20 +337,18 @@ final class NodeStart {
         }
     }
 
-    private void await(EmbeddedNode node) {
-        Mode mode = settings.mapping().startup().mode();
+    private void awaitState(EmbeddedNode node) {
         long timeoutMillis = settings.mapping().startup().timeout().toMillis();
-        if (mode == Mode.CAUGHT_UP) {
+        if (settings.mapping().startup().mode() == Mode.CAUGHT_UP) {
             awaitOrStop(node, node.node().caughtUp(), "the current values (" + key("startup.mode") + "=caught-up)",
                     timeoutMillis);
-        } else if (mode == Mode.BEST_EFFORT && node.node() instanceof FollowerNode follower) {
-            awaitValuesIfAny(node, follower, timeoutMillis);
         } else {
             awaitOrStop(node, node.node().firstState(), "its peer port", timeoutMillis);
         }
-        if (settings.scope() != null && node.node().isFollower() && node.status().hasState()) {
-            requireKnownToken(node);
-        }
+    }
+
+    /** Waits for newer values if the application needs them, and records that its start begins. */
+    private void prepareApplicationStart(EmbeddedNode node) {
         String values = settings.mapping().startup().values();
         // Whether the application starts without the current values says nothing about them.
         boolean isRecorded = settings.launchMode() == LaunchMode.NORMAL && StartupValues.areAll(values);
@@ -349,10 +362,11 @@ final class NodeStart {
     }
 
     /** Wrong credentials fail the start: otherwise an update would replace all instances by ones without values. */
-    private void awaitValuesIfAny(EmbeddedNode node, FollowerNode follower, long timeoutMillis) {
+    private void awaitValuesIfAny(EmbeddedNode node, FollowerNode follower) {
         if (settings.follow().isEmpty()) {
             return;
         }
+        long timeoutMillis = settings.mapping().startup().timeout().toMillis();
         awaitOrStop(node, follower.firstState().toCompletableFuture().copy().completeOnTimeout(null, timeoutMillis,
                 TimeUnit.MILLISECONDS), "its first values", Long.MAX_VALUE);
         if (!node.status().hasState() && follower.isRejected()) {
@@ -403,7 +417,7 @@ final class NodeStart {
             if (leftMillis <= 0) {
                 throw wrong("startup.timeout", "The start failed after " + timeoutMillis + " ms ("
                         + key("startup.timeout") + "). " + waiting(node.status(), what)
-                        + advice(node));
+                        + advice(node.status()));
             }
             try {
                 awaited.get(Math.min(waitMillis, leftMillis), TimeUnit.MILLISECONDS);
@@ -423,8 +437,8 @@ final class NodeStart {
     }
 
     /** What to do if the start has timed out. */
-    private String advice(EmbeddedNode node) {
-        if (!(node.node() instanceof FollowerNode follower)) {
+    private String advice(NodeStatus status) {
+        if (!(status instanceof FollowerStatus follower)) {
             return " Start the nodes that are not connected, check the logs of the others, or set a longer timeout.";
         } else if (follower.isRejected()) {
             String credentials = settings.mapping().followToken().isPresent() ? key("follow-token") : "the credentials";
@@ -464,9 +478,10 @@ final class NodeStart {
     }
 
     private String peers(NodeStatus status, boolean connected, String title) {
+        Set<NodeId> peers = status instanceof MemberStatus member ? member.connected().keySet() : Set.of();
         String names = settings.members().keySet().stream()
                 .filter(id -> !id.equals(status.identity().nodeId()))
-                .filter(id -> connected == status.connected().containsKey(id))
+                .filter(id -> connected == peers.contains(id))
                 .map(NodeId::value).collect(Collectors.joining(", "));
         return names.isEmpty() ? "" : title + names + ". ";
     }

@@ -19,6 +19,7 @@ import jakarta.inject.Singleton;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.SeenState;
@@ -79,17 +80,17 @@ final class OldValuesWatch {
 
     void changed(SeenState now) {
         values.changed(now);
-        if (embedded.node().isFollower()) {
-            reportAfter(AFTER_CHANGE, isDueSoon);
+        if (embedded.node() instanceof FollowerNode follower) {
+            reportAfter(follower, AFTER_CHANGE, isDueSoon);
         }
     }
 
-    /** Only for a follower. It continues until the node stops. */
-    void pollFailures() {
+    /** Continues until the node stops. */
+    void pollFailures(FollowerNode follower) {
         onWorkerAfter(FAILURES_INTERVAL, () -> {
-            pollFailures();
+            pollFailures(follower);
             if (!application.parts().rejections().equals(reportedFailures)) {
-                report();
+                report(follower);
             }
         });
     }
@@ -98,24 +99,24 @@ final class OldValuesWatch {
         Loop.unlessStopped(() -> embedded.later(delay, () -> Loop.unlessStopped(() -> workers.execute(task))));
     }
 
-    private void reportAfter(Duration delay, AtomicBoolean isDue) {
+    private void reportAfter(FollowerNode follower, Duration delay, AtomicBoolean isDue) {
         if (isDue.compareAndSet(false, true)) {
             onWorkerAfter(delay, () -> {
                 isDue.set(false);
                 // Only then is it known whether a bean has failed.
                 Loop.unlessStopped(() -> {
-                    var unused = application.parts().catchUp().whenCompleteAsync((done, failure) -> report(), workers);
+                    var unused = application.parts().catchUp().whenCompleteAsync((done, failure) -> report(follower), workers);
                 });
             });
         }
     }
 
-    private synchronized void report() {
+    private synchronized void report(FollowerNode follower) {
         reportedFailures = application.parts().rejections();
         Instances condition = application.condition();
-        Loop.unlessStopped(() -> embedded.node().reportCondition(condition));
+        Loop.unlessStopped(() -> follower.reportCondition(condition));
         if (condition.outdated().instances() > 0) {
-            reportAfter(WHILE_OUTDATED, isDueLater);
+            reportAfter(follower, WHILE_OUTDATED, isDueLater);
         }
     }
 }

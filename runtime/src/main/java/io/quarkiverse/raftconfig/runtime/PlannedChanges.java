@@ -11,6 +11,7 @@ import jakarta.inject.Singleton;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -33,17 +34,17 @@ public class PlannedChanges {
 
     void begin(@Observes StartupEvent started) {
         EmbeddedNode node = RaftConfigHolder.runningOrNull();
-        if (node == null || node.node().isFollower()) {
+        if (node == null || !(node.node() instanceof MemberNode member)) {
             return;
         }
         ExecutorService workers = Arc.container().getExecutorService();
         // The status changes a moment after the event.
         AtomicReference<@Nullable Boolean> leads = new AtomicReference<>();
-        DuePlans due = new DuePlans(node.node()::state, () -> !node.stopping()
-                && Objects.requireNonNullElseGet(leads.get(), () -> node.status().role() == Role.LEADER),
-                () -> client.get().writer(), node.encryption(), node.node()::clocks, node.node()::stops,
+        DuePlans due = new DuePlans(member::state, () -> !node.stopping()
+                && Objects.requireNonNullElseGet(leads.get(), () -> member.status().role() == Role.LEADER),
+                () -> client.get().writer(), node.encryption(), member::clocks, member::stops,
                 (delay, task) -> node.later(delay, () -> Loop.unlessStopped(() -> workers.execute(task))));
-        node.node().addListener(new NodeListener() {
+        member.addListener(new NodeListener() {
             @Override
             public void stateChanged(PublishedState before, PublishedState after) {
                 due.changed();
@@ -51,7 +52,7 @@ public class PlannedChanges {
 
             @Override
             public void leaderChanged(@Nullable NodeId leader, long term) {
-                leads.set(node.status().identity().nodeId().equals(leader));
+                leads.set(member.status().identity().nodeId().equals(leader));
                 due.changed();
             }
         });

@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
@@ -108,19 +110,21 @@ public final class RaftConfigHolder {
      */
     public static void watchStaleness(Consumer<Boolean> listener) {
         EmbeddedNode node = running();
-        if (node.node().isFollower()) {
-            watchStaleness(node, false, listener);
+        if (node.node() instanceof FollowerNode follower) {
+            watchStaleness(node, follower, false, listener);
         }
     }
 
-    private static void watchStaleness(EmbeddedNode node, boolean wasStale, Consumer<Boolean> listener) {
-        boolean isStale = !node.status().caughtUp();
+    private static void watchStaleness(EmbeddedNode node, FollowerNode follower, boolean wasStale, Consumer<Boolean> listener) {
+        FollowerStatus status = follower.status();
+        boolean isStale = !status.caughtUp();
         if (isStale != wasStale) {
             node.onNotifier(() -> listener.accept(isStale));
         }
         // Confirmed values can't become stale sooner.
-        long millis = isStale ? STALE_CHECK_MILLIS : Math.max(0, Timing.AGE_MILLIS_MAX - node.ageMillis()) + 1;
-        Loop.unlessStopped(() -> node.later(Duration.ofMillis(millis), () -> watchStaleness(node, isStale, listener)));
+        long millis = isStale ? STALE_CHECK_MILLIS : Math.max(0, Timing.AGE_MILLIS_MAX - status.ageMillis()) + 1;
+        Loop.unlessStopped(
+                () -> node.later(Duration.ofMillis(millis), () -> watchStaleness(node, follower, isStale, listener)));
     }
 
     /** The data directory of the running node; null if it has none, or a temporary one. */

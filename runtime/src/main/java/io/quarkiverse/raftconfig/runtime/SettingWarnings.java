@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.runtime.settings.Settings;
 import io.quarkus.runtime.LaunchMode;
@@ -68,6 +69,6 @@ final class SettingWarnings {
         Settings settings = node.settings();
         return settings.launchMode() == LaunchMode.NORMAL && settings.application().isPresent()
                 && settings.members().isEmpty() && settings.join().isEmpty() && settings.followersPort().isEmpty()
-                && node.status().membership().replicas().size() == 1;
+                && node.status() instanceof MemberStatus member && member.membership().replicas().size() == 1;
     }
 }

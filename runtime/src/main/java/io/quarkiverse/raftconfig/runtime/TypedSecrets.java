@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
@@ -49,8 +50,13 @@ final class TypedSecrets implements NodeListener {
     }
 
     private void check() {
-        if (!warned.get() && node.mayMeetOtherBuilds() && warned.compareAndSet(false, true)) {
+        if (!warned.get() && mayMeetOtherBuilds() && warned.compareAndSet(false, true)) {
             RaftConfigLog.LOG.secretByTypeOnly(PropertyName.shortened(names, name -> name));
         }
+    }
+
+    /** A follower does not know the other builds, so it assumes that there are some. */
+    private boolean mayMeetOtherBuilds() {
+        return !(node instanceof MemberNode member) || member.knowsOtherBuilds();
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
@@ -89,7 +90,7 @@ record Encoding(Node node, Encryption encryption) {
      */
     Transaction withBegunDurations(Transaction command, Predicate<String> isSecret) {
         if (!encryption.isOn() || !Plans.areMadeBy(command) || !Encryption.hasSecret(command, isSecret)
-                || !node.knowsLogTime()) {
+                || !(node instanceof MemberNode member && member.knowsLogTime())) {
             return command;
         }
         return Plans.begun(command, node.clocks());

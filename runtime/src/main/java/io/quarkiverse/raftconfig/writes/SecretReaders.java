@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.writes;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,8 +18,10 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -59,7 +62,7 @@ record SecretReaders(Node node, WriteValidator validator) {
         for (String name : names) {
             Set<String> excluded = scopes.stream().filter(it -> it.excludesSecret(name)).map(Scope::application)
                     .collect(Collectors.toSet());
-            List<String> readers = node.caveats().keySet().stream()
+            List<String> readers = caveats().keySet().stream()
                     .filter(build -> excluded.contains(build.application()) && reads(build, name, verdicts))
                     .map(Build::application).distinct().toList();
             if (!readers.isEmpty() && violations.size() < WriteValidator.IMPORT_VIOLATIONS_MAX) {
@@ -110,7 +113,7 @@ record SecretReaders(Node node, WriteValidator validator) {
 
     /** @param verdicts of the other applications about these {@code names} */
     List<Violation> withoutKey(int keyId, Collection<String> names, Verdicts verdicts) {
-        List<Build> lacking = node.caveats().entrySet().stream().filter(it -> !it.getValue().keys().contains(keyId))
+        List<Build> lacking = caveats().entrySet().stream().filter(it -> !it.getValue().keys().contains(keyId))
                 .map(Map.Entry::getKey).toList();
         List<Violation> violations = new ArrayList<>();
         for (String name : names) {
@@ -141,5 +144,10 @@ record SecretReaders(Node node, WriteValidator validator) {
         }
         Finding finding = verdicts.findings(name).get(build);
         return finding == null || (finding.usage().isUsed() && finding.usage().shadowedBy() == null);
+    }
+
+    /** A follower knows none. */
+    private SortedMap<Build, Caveats> caveats() {
+        return node instanceof MemberNode member ? member.caveats() : Collections.emptySortedMap();
     }
 }

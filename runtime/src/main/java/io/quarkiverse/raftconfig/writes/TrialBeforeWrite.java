@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.TrialFailed;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
@@ -128,12 +128,11 @@ public final class TrialBeforeWrite {
     }
 
     private synchronized ConductedTrial begin(Node node, ConductedTrial.Values values) {
-        Cluster cluster = node.cluster();
-        if (cluster == null) {
+        if (!(node instanceof MemberNode member)) {
             throw new Refused(List.of(new Violation("trial",
                     "is only possible on a member, and this node follows the members. Send the write to one of them")));
         }
-        ConductedTrial trial = cluster.conduct(values);
+        ConductedTrial trial = member.conduct(values);
         conducted = trial;
         if (isTakenBack) {
             trial.takeBack();

@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
@@ -97,7 +98,7 @@ public final class Writer {
 
     /** The holder of a token for one application has idempotency keys of its own, and gets no others. */
     private Write withOwnKey(Write write) {
-        Scope scope = node.scope();
+        Scope scope = calls.scope();
         String key = write.transaction().idempotencyKey();
         return scope == null || key == null ? write : write.with(write.transaction().withKey(scope.keyOf(key)));
     }
@@ -187,8 +188,8 @@ public final class Writer {
      */
     private boolean isBranchUnclear(Write write, Basis local) {
         Transaction transaction = write.transaction();
-        return !transaction.compares().isEmpty() && Policy.requires(Rule.OTHER_APPLICATIONS, write) && !node.isFollower()
-                && node.mayMeetOtherBuilds()
+        return !transaction.compares().isEmpty() && Policy.requires(Rule.OTHER_APPLICATIONS, write)
+                && node instanceof MemberNode member && member.knowsOtherBuilds()
                 && (Undo.goesBack(write, local) || !transaction.otherwise().isEmpty()
                         || Inquiries.comparesFail(transaction, local));
     }

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -188,7 +189,7 @@ class ApplicationTokensTest {
         await().atMost(ONE_MINUTE).until(() -> log.messages().stream().anyMatch(it -> it.contains("RAFTCFG01249")));
         assertThat(value(running, "%orders.a")).isEqualTo("before");
         assertThat(running.hasSettled()).isTrue();
-        assertThat(running.isRejected()).isTrue();
+        assertThat(((FollowerNode) running.node()).isRejected()).isTrue();
 
         // and no other starts, whatever it would do in an outage
         Map<String, String> withOneDown = new HashMap<>(keeping());

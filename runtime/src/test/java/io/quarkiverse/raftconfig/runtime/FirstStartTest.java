@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,8 +46,8 @@ class FirstStartTest {
         // then a node that nobody has named is alone, now and when it has data
         for (int i = 0; i < 2; i++) {
             try (EmbeddedNode alone = start(LaunchMode.DEVELOPMENT, members)) {
-                assertThat(alone.status().voters()).isEqualTo(1);
-                assertThat(alone.status().notConnected()).isEmpty();
+                assertThat(((MemberStatus) alone.status()).voters()).isEqualTo(1);
+                assertThat(((MemberStatus) alone.status()).notConnected()).isEmpty();
             }
         }
     }
@@ -57,7 +58,7 @@ class FirstStartTest {
         try (Logged logged = Logged.forOperators();
                 EmbeddedNode node = start(LaunchMode.NORMAL, Map.of("node-id", "a", "members", "a=localhost:1",
                         "peer.port", String.valueOf(port)))) {
-            assertThat(node.status().voters()).isEqualTo(1);
+            assertThat(((MemberStatus) node.status()).voters()).isEqualTo(1);
             assertThat(logged.messages()).anySatisfy(
                     it -> assertThat(it).contains("port " + port, "quarkus.raft-config.members says localhost:1"));
         }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -29,7 +29,7 @@ class GrownFromOneTest {
             // when it is started with a list of several, then another can join it
             nodes.start("a");
             nodes.startJoiner("b", "a");
-            await().atMost(PATIENCE).until(() -> nodes.status("b").place() == NodeStatus.Place.LEARNER);
+            await().atMost(PATIENCE).until(() -> nodes.status("b").membershipStatus() == MembershipStatus.LEARNER);
         }
     }
 

@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
@@ -158,16 +158,16 @@ final class LocalNodes implements AutoCloseable {
         return parent.resolve(name);
     }
 
-    NodeStatus status(String name) {
-        return node(name).status();
+    MemberStatus status(String name) {
+        return member(name).status();
     }
 
     Node raft(String name) {
         return node(name).node();
     }
 
-    Cluster cluster(String name) {
-        return Objects.requireNonNull(raft(name).cluster());
+    MemberNode member(String name) {
+        return (MemberNode) raft(name);
     }
 
     long revision(String name) {
@@ -191,7 +191,7 @@ final class LocalNodes implements AutoCloseable {
 
     /** Asks again after an election, and while a new member has not connected. */
     void changeMembers(String through, SortedMap<NodeId, WantedMember> members) {
-        await().atMost(ONE_MINUTE).ignoreExceptionsMatching(LocalNodes::isRefusal).until(() -> cluster(through)
+        await().atMost(ONE_MINUTE).ignoreExceptionsMatching(LocalNodes::isRefusal).until(() -> member(through)
                 .askLeader(new PeerRequest.ChangeMembership(5_000,
                         new MembershipRequest(status(through).membershipIndex(), members)))
                 .toCompletableFuture().get(60, TimeUnit.SECONDS) != null);

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -98,21 +100,21 @@ class OtherApplicationsTest {
     @Test
     void aMemberCountsTheFollowersThatUseOldValues() {
         // given a follower behind another one, and no other build on the member before
-        assertThat(member.node().mayMeetOtherBuilds()).isFalse();
+        assertThat(((MemberNode) member.node()).knowsOtherBuilds()).isFalse();
         int port = Ports.free();
         EmbeddedNode near = follow(memberPort, Map.of("peer.secret", SECRET, "followers.host", "127.0.0.1", "followers.port",
                 String.valueOf(port)));
         EmbeddedNode far = follow(port, Map.of("follow-token", FollowToken.of(SECRET).text()));
 
         // when both use old values, then the member counts them by name
-        near.node().reportCondition(Instances.one("near", 0, Set.of("a"), List.of()));
-        far.node().reportCondition(Instances.one("far", 0, Set.of("a", "b"), List.of()));
+        ((FollowerNode) near.node()).reportCondition(Instances.one("near", 0, Set.of("a"), List.of()));
+        ((FollowerNode) far.node()).reportCondition(Instances.one("far", 0, Set.of("a", "b"), List.of()));
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(member.node().followers().outdated())
                 .isEqualTo(new Outdated(2, new TreeMap<>(Map.of("a", 2L, "b", 1L)))));
-        await().atMost(ONE_MINUTE).until(member.node()::mayMeetOtherBuilds);
+        await().atMost(ONE_MINUTE).until(((MemberNode) member.node())::knowsOtherBuilds);
 
         // when one has the new value and the other stops, then none is left
-        near.node().reportCondition(Instances.one("near", 0, Set.of(), List.of()));
+        ((FollowerNode) near.node()).reportCondition(Instances.one("near", 0, Set.of(), List.of()));
         nodes.remove(far);
         far.close();
         await().atMost(ONE_MINUTE).until(() -> member.node().followers().outdated().equals(Outdated.NONE));

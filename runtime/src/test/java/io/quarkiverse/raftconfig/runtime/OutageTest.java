@@ -83,7 +83,7 @@ class OutageTest {
 
         // when it can't write a snapshot
         Files.move(members.directory("a"), directory.resolve("gone"));
-        assertThat(members.cluster("a").takeSnapshot(10_000)).failsWithin(ONE_MINUTE);
+        assertThat(members.member("a").takeSnapshot(10_000)).failsWithin(ONE_MINUTE);
 
         // then only the health of the store is down
         await().atMost(ONE_MINUTE).until(() -> Checks.store(member).equals("the data directory can't be written"));
@@ -124,7 +124,7 @@ class OutageTest {
         assertThat(Checks.started(follower)).isEqualTo(Checks.UP);
         await().atMost(ONE_MINUTE).until(() -> Checks.ready(follower).equals(Checks.UP));
         assertThat(Checks.store(follower)).startsWith("waiting for a node that it can follow");
-        assertThat(follower.ageMillis()).isBetween(Timing.START_MILLIS, follower.node().nowMillis() - beforeMillis);
+        assertThat(((FollowerNode) follower.node()).ageMillis()).isBetween(Timing.START_MILLIS, follower.node().nowMillis() - beforeMillis);
 
         // and it gets the values when there is a member
         members.start("a", serving());

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -71,7 +72,7 @@ class RefusedStartTest {
     void ofADirectoryThatAnotherNodeUses() {
         try (EmbeddedNode first = NodeStart.start(TestSettings.patient(LaunchMode.NORMAL, alone()))) {
             assertRefused(start(alone()), "quarkus.raft-config.data-dir", data().toString(), "in use");
-            assertThat(first.node().status().degraded()).isNull();
+            assertThat(((MemberStatus) first.status()).degraded()).isNull();
         }
     }
 

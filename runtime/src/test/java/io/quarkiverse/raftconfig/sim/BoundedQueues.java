@@ -1,12 +1,12 @@
 package io.quarkiverse.raftconfig.sim;
 
 import io.quarkiverse.raftconfig.cluster.node.Insides;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 
 /** What waits within a node is bounded, waits for something, and is counted correctly. */
 final class BoundedQueues extends Invariant {
     @Override
-    void stepped(SimNode node, NodeStatus before, NodeStatus now) {
+    void stepped(SimNode node, MemberStatus before, MemberStatus now) {
         if (node.requireLife().store.hasFailed()) {
             return;
         }

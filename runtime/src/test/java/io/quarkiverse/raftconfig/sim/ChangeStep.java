@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.sim;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.Role;
 
@@ -22,7 +22,7 @@ enum ChangeStep {
     }
 
     /** The step that a leader has taken between {@code before} and {@code now}; null if it has taken none. */
-    static @Nullable ChangeStep between(NodeStatus before, NodeStatus now) {
+    static @Nullable ChangeStep between(MemberStatus before, MemberStatus now) {
         Membership latest = now.membership();
         if (now.role() == Role.LEADER && now.membershipIndex() > before.membershipIndex()) {
             return latest.isJoint() ? JOINT_APPENDED

@@ -6,7 +6,7 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -78,7 +78,7 @@ final class CommitRule extends Invariant {
     }
 
     @Override
-    void stepped(SimNode node, NodeStatus before, NodeStatus now) {
+    void stepped(SimNode node, MemberStatus before, MemberStatus now) {
         long index = now.commitIndex();
         if (index <= before.commitIndex()) {
             return;

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.Message;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -28,7 +28,7 @@ final class ElectedByMajorities extends Invariant {
     }
 
     @Override
-    void stepped(SimNode node, NodeStatus before, NodeStatus now) {
+    void stepped(SimNode node, MemberStatus before, MemberStatus now) {
         if (now.role() == Role.LEADER && (before.role() != Role.LEADER || before.term() != now.term())) {
             Set<ReplicaId> supporters = votes.getOrDefault(new Candidacy(node.replica(), now.term()), new TreeSet<>());
             supporters.add(node.replica());

@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.sim;
 
 import java.util.function.Supplier;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -41,7 +41,7 @@ abstract class Invariant {
     }
 
     /** The status of the node after an event, and the one before it. */
-    void stepped(SimNode node, NodeStatus before, NodeStatus now) {
+    void stepped(SimNode node, MemberStatus before, MemberStatus now) {
     }
 
     /** Readers on {@code node} see another state than before. */

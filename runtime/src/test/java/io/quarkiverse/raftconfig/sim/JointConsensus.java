@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.quarkiverse.raftconfig.cluster.node.Insides;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -89,7 +89,7 @@ final class JointConsensus extends Invariant {
     }
 
     @Override
-    void stepped(SimNode node, NodeStatus before, NodeStatus now) {
+    void stepped(SimNode node, MemberStatus before, MemberStatus now) {
         if (node.requireLife().store.hasFailed() || now.stopping()) {
             return;
         }
@@ -103,7 +103,7 @@ final class JointConsensus extends Invariant {
                 () -> node + " leads, and has nothing left to commit, and the membership leaves it out: " + now.membership());
     }
 
-    private void requireInForce(SimNode node, NodeStatus now) {
+    private void requireInForce(SimNode node, MemberStatus now) {
         SortedMap<Long, Membership> held = logs.get(node);
         if (held == null || !Insides.isDiskIdle(node.requireLife().node)) {
             // What the node knows is on its way to the disk.
@@ -115,7 +115,7 @@ final class JointConsensus extends Invariant {
                 + held.lastKey());
     }
 
-    private void requireStep(SimNode node, NodeStatus before, NodeStatus now) {
+    private void requireStep(SimNode node, MemberStatus before, MemberStatus now) {
         require(before.membershipIndex() <= now.commitIndex(), () -> node + " appends a membership at index "
                 + now.membershipIndex() + ", and the one at index " + before.membershipIndex() + " is not committed");
         require(commits.termAt(now.commitIndex()) >= now.term(), () -> node + " appends a membership at index "

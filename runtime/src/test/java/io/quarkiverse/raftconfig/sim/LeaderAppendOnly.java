@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.sim;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.raft.Role;
 
@@ -11,7 +11,7 @@ final class LeaderAppendOnly extends Invariant {
         if (write.entries().isEmpty()) {
             return;
         }
-        NodeStatus status = node.requireLife().status;
+        MemberStatus status = node.requireLife().status;
         // Everything that a node had written before it led was durable before it asked for votes.
         boolean ofThisTerm = write.entries().get(0).term() == status.term();
         long first = write.entries().get(0).index();

@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.sim;
 import java.util.HashSet;
 import java.util.Set;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.Role;
 
 /** Figure 3: an entry that was committed in a term is in the logs of the leaders of all later terms. */
@@ -16,7 +16,7 @@ final class LeaderCompleteness extends Invariant {
     }
 
     @Override
-    void stepped(SimNode node, NodeStatus before, NodeStatus now) {
+    void stepped(SimNode node, MemberStatus before, MemberStatus now) {
         if (now.role() != Role.LEADER || !seen.add(now.term())) {
             return;
         }

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.sim;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.Message;
 import io.quarkiverse.raftconfig.raft.Role;
 
@@ -12,7 +12,7 @@ final class LeaderStickiness extends Invariant {
     @Override
     void sent(SimNode from, Message message) {
         if (message instanceof Message.PreVoteResponse response) {
-            NodeStatus before = from.requireLife().status;
+            MemberStatus before = from.requireLife().status;
             require(response.term() == before.term(), () -> from + " answers a PreVote and goes from term " + before.term()
                     + " to " + response.term());
             require(!response.granted() || before.role() != Role.LEADER,

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -36,7 +36,7 @@ final class ListenersHearAll extends Invariant {
     /** Whether the listeners of {@code node}, which is up, have received every event. */
     boolean isUpToDate(SimNode node) {
         Listener listener = listeners.get(node);
-        NodeStatus status = node.requireLife().status;
+        MemberStatus status = node.requireLife().status;
         return listener != null && listener.told == status.revision() && Objects.equals(listener.leader, status.leader());
     }
 

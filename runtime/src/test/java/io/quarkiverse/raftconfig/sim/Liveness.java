@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.node.Insides;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 
@@ -214,7 +214,7 @@ final class Liveness {
     }
 
     private boolean isCaughtUp(SimNode node) {
-        NodeStatus status = node.requireLife().status;
+        MemberStatus status = node.requireLife().status;
         SimNode leader = simulation.leader();
         return leader != null && leader.id().equals(status.leader()) && status.caughtUp();
     }
@@ -275,10 +275,10 @@ final class Liveness {
         if (nodes.isEmpty()) {
             return true;
         }
-        NodeStatus first = nodes.get(0).requireLife().status;
+        MemberStatus first = nodes.get(0).requireLife().status;
         long hash = StateMachineSafety.hash(nodes.get(0).requireLife().state);
         for (SimNode node : nodes) {
-            NodeStatus status = node.requireLife().status;
+            MemberStatus status = node.requireLife().status;
             if (status.lastApplied() != status.lastLogIndex() || status.lastApplied() != first.lastApplied()
                     || StateMachineSafety.hash(node.requireLife().state) != hash) {
                 return false;

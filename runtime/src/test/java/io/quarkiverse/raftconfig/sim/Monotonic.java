@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.sim;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.raft.HardState;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -16,7 +16,7 @@ final class Monotonic extends Invariant {
     private final Map<ReplicaId, HardState> stored = new HashMap<>();
 
     @Override
-    void stepped(SimNode node, NodeStatus before, NodeStatus now) {
+    void stepped(SimNode node, MemberStatus before, MemberStatus now) {
         require(now.term() >= before.term(), () -> node + " went from term " + before.term() + " to " + now.term());
         // The node that founds a cluster starts a new log, once: it was blank before.
         require(now.commitIndex() >= before.commitIndex(),

@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.sim;
 
 import java.util.List;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.Message;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -35,7 +35,7 @@ final class NoStrangers extends Invariant {
     }
 
     @Override
-    void stepped(SimNode node, NodeStatus before, NodeStatus now) {
+    void stepped(SimNode node, MemberStatus before, MemberStatus now) {
         require(now.term() < THEIR_TERM, () -> node + " has the term of a stranger");
     }
 }

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletionException;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -48,7 +48,7 @@ final class Operator {
         if (through == null) {
             return;
         }
-        NodeStatus status = through.requireLife().status;
+        MemberStatus status = through.requireLife().status;
         SortedMap<NodeId, WantedMember> wanted = random.nextInt(3) == 0 ? anyMembers(random)
                 : others(status.membership(), random);
         SortedSet<NodeId> voters = new TreeSet<>();

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -46,7 +46,7 @@ final class ReadsSeeWrites extends Invariant {
     }
 
     @Override
-    void stepped(SimNode node, NodeStatus before, NodeStatus now) {
+    void stepped(SimNode node, MemberStatus before, MemberStatus now) {
         if (now.caughtUp() && !node.requireLife().store.hasFailed()) {
             long highest = shown.getOrDefault(node.id(), 0L);
             require(now.revision() >= highest, () -> node + " says that it has caught up and shows revision " + now.revision()

@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.history.Response;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -74,7 +74,7 @@ final class Scenes extends Invariant {
     @Override
     void started(SimNode node) {
         receivedIndexes.remove(node);
-        NodeStatus status = node.requireLife().status;
+        MemberStatus status = node.requireLife().status;
         if (status.snapshotIndex() > 0) {
             count(Scene.RESTARTED_FROM_SNAPSHOT);
         } else if (status.lastLogIndex() > 0) {
@@ -122,7 +122,7 @@ final class Scenes extends Invariant {
         if (leader == null) {
             return;
         }
-        NodeStatus status = leader.requireLife().status;
+        MemberStatus status = leader.requireLife().status;
         long next = status.commitIndex() + 1;
         DurableLog log = leader.disk().log();
         if (log.holds(next) && log.termAt(next) < status.term() && isHeldByMajority(status, next, log)) {
@@ -130,7 +130,7 @@ final class Scenes extends Invariant {
         }
     }
 
-    private boolean isHeldByMajority(NodeStatus status, long index, DurableLog log) {
+    private boolean isHeldByMajority(MemberStatus status, long index, DurableLog log) {
         int holders = 0;
         for (ReplicaId voter : status.membership().voters()) {
             DurableLog voterLog = simulation.node(voter).disk().log();
@@ -142,7 +142,7 @@ final class Scenes extends Invariant {
     }
 
     @Override
-    void stepped(SimNode node, NodeStatus before, NodeStatus now) {
+    void stepped(SimNode node, MemberStatus before, MemberStatus now) {
         if (now.role() == Role.LEADER && before.role() != Role.LEADER) {
             elected(now);
         } else if (before.role() == Role.LEADER && now.role() != Role.LEADER && now.term() == before.term()) {
@@ -167,7 +167,7 @@ final class Scenes extends Invariant {
         }
     }
 
-    private void membership(NodeStatus before, NodeStatus now) {
+    private void membership(MemberStatus before, MemberStatus now) {
         ChangeStep step = ChangeStep.between(before, now);
         if (step == ChangeStep.NEW_COMMITTED) {
             count(Scene.MEMBERS_CHANGED);
@@ -180,7 +180,7 @@ final class Scenes extends Invariant {
         }
     }
 
-    private void elected(NodeStatus leader) {
+    private void elected(MemberStatus leader) {
         count(Scene.LEADER_ELECTED);
         // Its own first entry is already there.
         if (leader.lastLogIndex() - 1 > simulation.commits().committed()) {

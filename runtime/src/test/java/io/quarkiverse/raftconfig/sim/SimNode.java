@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.sim;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -38,7 +38,7 @@ final class SimNode {
         final SimLanes lanes;
         final SimStore store;
         final RaftNode node;
-        NodeStatus status;
+        MemberStatus status;
         PublishedState state;
 
         Life(SimLoop loop, SimLanes lanes, SimStore store, RaftNode node) {

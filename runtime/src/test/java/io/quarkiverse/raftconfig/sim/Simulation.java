@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.disk.JournaledMedium;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
@@ -366,8 +366,8 @@ final class Simulation {
         if (life == null || life.loop.isKilled()) {
             return;
         }
-        NodeStatus before = life.status;
-        NodeStatus now = life.node.status();
+        MemberStatus before = life.status;
+        MemberStatus now = life.node.status();
         life.status = now;
         if (before.role() != now.role() || before.term() != now.term()) {
             trace(() -> node + " is " + now.role() + " in term " + now.term());

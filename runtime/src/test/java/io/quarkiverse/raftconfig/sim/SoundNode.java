@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.sim;
 
 import java.util.SortedSet;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 
@@ -16,7 +16,7 @@ final class SoundNode extends Invariant {
     private static final int DISK_TASKS_MAX = 100;
 
     @Override
-    void stepped(SimNode node, NodeStatus before, NodeStatus now) {
+    void stepped(SimNode node, MemberStatus before, MemberStatus now) {
         String degraded = now.degraded();
         if (degraded != null && !degraded.equals(before.degraded())) {
             require(degraded.equals("the disk does not answer") || node.requireLife().store.hasFailed(),

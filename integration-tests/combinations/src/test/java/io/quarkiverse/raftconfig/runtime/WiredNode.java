@@ -31,6 +31,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.ReleasedData;
@@ -166,7 +167,9 @@ public final class WiredNode {
                 loop::execute, (delay, task) -> loop.schedule(delay.toMillis(), task));
         node.reportCaveats(new Caveats(new TreeMap<>(), new TreeSet<>(encryption.keyIds())));
         node.runs(new InTrials(local, schema, values, config));
-        makePlannedChanges();
+        if (node instanceof MemberNode member) {
+            makePlannedChanges(member);
+        }
     }
 
     private static Schema schema(List<Declaration> declared) {
@@ -178,9 +181,9 @@ public final class WiredNode {
         });
     }
 
-    private void makePlannedChanges() {
+    private void makePlannedChanges(MemberNode member) {
         DuePlans due = new DuePlans(node::state, () -> node.status().role() == Role.LEADER, client::writer, encryption,
-                node::clocks, node::stops, (delay, task) -> loop.schedule(delay.toMillis(), task));
+                node::clocks, member::stops, (delay, task) -> loop.schedule(delay.toMillis(), task));
         node.addListener(new NodeListener() {
             @Override
             public void stateChanged(PublishedState before, PublishedState after) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -109,7 +110,7 @@ public class ApiResource {
         this.proposals = new Proposals(responses, writeResponses, client, node, retirements::requireStopped);
         this.history = new HistoryReads(responses, client, node);
         this.files = new PropertyFiles(responses, writeResponses, client, shadows, usages.uses(),
-                () -> node.cluster() == null ? List.of(build) : node.cluster().applications().builds());
+                () -> node instanceof MemberNode member ? member.applications().builds() : List.of(build));
         this.watches = new WatchReads(responses, client, times);
         this.spring = new SpringReads(responses, client, shadows);
         this.status = new StatusReads(node, usages.schema(), usages.oldValues(), parts, client, version, disk, settings);

@@ -1,22 +1,12 @@
 package io.quarkiverse.raftconfig.cluster.node;
 
 import java.time.Instant;
-import java.util.Collections;
-import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-
-import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
@@ -25,12 +15,10 @@ import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Scope;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 
 /**
- * The node of this process: a member ({@link RaftNode}), or a follower. Its methods can be called from any thread and never
- * block; stages complete on the loop.
+ * What the node of this process does in both roles. It is a {@link MemberNode} or a {@code FollowerNode}, which add what only
+ * one role can do. Its methods can be called from any thread and never block; stages complete on the loop.
  */
 public interface Node {
     /** Completes when the peer port is open and there is a state to show; fails if the start fails. */
@@ -47,11 +35,6 @@ public interface Node {
      */
     CompletionStage<Outcome> propose(Command command, long timeoutMillis);
 
-    /** @param verdicts on a follower, gets those of the applications that the member has asked */
-    default CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<Verdicts> verdicts) {
-        return propose(command, timeoutMillis);
-    }
-
     /**
      * Completes when {@link #state} shows every write that was acknowledged, by any node, before this call. Fails with
      * {@link RequestFailedException}: of kind {@code NO_LEADER} if no leader confirms this in time, and of kind
@@ -59,68 +42,17 @@ public interface Node {
      */
     CompletionStage<PublishedState> readLinearizable(long timeoutMillis);
 
-    /**
-     * As {@link #readLinearizable}, for a dry run of {@code write}. Members accept only some writes of a follower, so this also
-     * fails as {@link #propose} would: of kind {@code CONFLICT}.
-     *
-     * @param verdicts as in {@link #propose(Command, long, Consumer)}
-     */
-    default CompletionStage<PublishedState> readForDryRun(StampedCommand write, long timeoutMillis,
-            Consumer<Verdicts> verdicts) {
-        return readLinearizable(timeoutMillis);
-    }
-
     /** Sets the application on this node, which other nodes may ask from now on whether it can use new values. */
     void runs(Application application);
 
-    /**
-     * Asks each other application whether it can use new values: one running instance of each build. Takes no time if there is
-     * none. On a follower it asks nobody, because members do that for its writes.
-     *
-     * @param inquiry only called if there may be such an application
-     * @return completes within {@code timeoutMillis}; never fails
-     */
-    CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
-
     /** Announces what writes must know about the application on this node. Called before {@link #runs}, and after changes. */
-    default void reportCaveats(Caveats caveats) {
-    }
-
-    /** By build, what its running instances have announced. A follower knows none. */
-    default SortedMap<Build, Caveats> caveats() {
-        return Collections.emptySortedMap();
-    }
-
-    /** On a follower, reports to the members whether the application needs a restart, and which beans have failed. */
-    default void reportCondition(Instances condition) {
-    }
-
-    /** Whether another running application is known to have {@code profile}. A follower knows none. */
-    default boolean isProfileOfAnother(String profile) {
-        return false;
-    }
-
-    /** Whether another application or version may have the stored values. Always on a follower: it does not know the others. */
-    default boolean mayMeetOtherBuilds() {
-        return true;
-    }
+    void reportCaveats(Caveats caveats);
 
     /** Completes when this node has applied {@code revision}; fails as {@link #readLinearizable}. */
     CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis);
 
     /** Whether this node follows the cluster, and is not a member. That never changes while it runs. */
-    default boolean isFollower() {
-        return cluster() == null;
-    }
-
-    /** What this node gets, if it follows with a token for one application; otherwise null. */
-    default @Nullable Scope scope() {
-        return null;
-    }
-
-    /** What only a member can do; null on a follower. */
-    @Nullable
-    Cluster cluster();
+    boolean isFollower();
 
     /** The state as applied: one volatile read. */
     PublishedState state();
@@ -130,15 +62,6 @@ public interface Node {
      * expire by it.
      */
     long logMillis();
-
-    /**
-     * How often this node has continued the log's time as the first one after a stop of all nodes. The time in between is
-     * missing in {@link #logMillis}.
-     */
-    int stops();
-
-    /** Whether {@link #logMillis} is that of the cluster. After its start, a member first has to learn it from others. */
-    boolean knowsLogTime();
 
     /** Milliseconds since 1970, by a clock that may be wrong. */
     long wallClockMillis();
@@ -155,12 +78,6 @@ public interface Node {
 
     /** As of the last change: one volatile read. */
     NodeStatus status();
-
-    /**
-     * For how long no member has confirmed that {@link #state} is the current one, on a follower; 0 on a member.
-     * Without a state, the time since the start.
-     */
-    long ageMillis();
 
     /** Those of this node only. */
     Followers followers();
@@ -179,7 +96,7 @@ public interface Node {
 
     /**
      * Stops this node in order: it accepts no new requests, waits briefly for those in progress, disconnects, and closes the
-     * store. It stays a member. A second call has no effect and returns the same stage.
+     * store. A member stays a member. A second call has no effect and returns the same stage.
      *
      * @return completes on the loop when all is closed; fails with a {@link java.util.concurrent.TimeoutException} if that
      *         takes longer

@@ -36,9 +36,9 @@ import io.quarkiverse.raftconfig.cluster.node.trial.NodesBelow;
 import io.quarkiverse.raftconfig.cluster.node.trial.ParticipantHost;
 import io.quarkiverse.raftconfig.cluster.ports.Lanes;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
@@ -57,8 +57,8 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Position;
 import io.quarkiverse.raftconfig.raft.Recovered;
 
-/** A member of a cluster, or a node that is to become one. */
-public final class RaftNode implements Node, Cluster {
+/** Runs the algorithm as a member. It passes each call from the caller's thread to the parts of {@link NodeLifecycle}. */
+public final class RaftNode implements MemberNode {
     private final Loop loop;
     private final ConfigState state;
     private final Notifier notifier;
@@ -106,7 +106,7 @@ public final class RaftNode implements Node, Cluster {
         this.checks = new Semaphore(inFlightMax);
     }
 
-    private static void refuseForbiddenPeers(NodeSettings settings, NodeStatus status) {
+    private static void refuseForbiddenPeers(NodeSettings settings, MemberStatus status) {
         if (!settings.membership().peersAllowed() && !status.peers().isEmpty()) {
             throw new PeersNotAllowedException(status.peers().keySet());
         }
@@ -157,7 +157,7 @@ public final class RaftNode implements Node, Cluster {
     }
 
     @Override
-    public CompletionStage<NodeStatus> confirmedStatus(long timeoutMillis) {
+    public CompletionStage<MemberStatus> confirmedStatus(long timeoutMillis) {
         // The loop writes the status at the end of each step.
         return readLinearizable(timeoutMillis).thenApplyAsync(state -> status(), loop::execute);
     }
@@ -202,11 +202,6 @@ public final class RaftNode implements Node, Cluster {
     }
 
     @Override
-    public Cluster cluster() {
-        return this;
-    }
-
-    @Override
     public PublishedState state() {
         return state.published();
     }
@@ -242,13 +237,8 @@ public final class RaftNode implements Node, Cluster {
     }
 
     @Override
-    public NodeStatus status() {
+    public MemberStatus status() {
         return lifecycle.status();
-    }
-
-    @Override
-    public long ageMillis() {
-        return 0;
     }
 
     @Override
@@ -295,13 +285,8 @@ public final class RaftNode implements Node, Cluster {
     }
 
     @Override
-    public boolean mayMeetOtherBuilds() {
+    public boolean knowsOtherBuilds() {
         return applications.builds().size() > 1;
-    }
-
-    @Override
-    public boolean isProfileOfAnother(String profile) {
-        return applications.isProfileOfAnother(profile);
     }
 
     @Override

@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
 import io.quarkiverse.raftconfig.cluster.ports.Degradation;
 import io.quarkiverse.raftconfig.cluster.ports.Identity;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.CatchUpProgress;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftCore;
@@ -27,7 +27,7 @@ final class StatusBoard extends NodePart {
     private final FoundingHost founding;
     private final DiskWatch diskWatch;
     private final StartProgress progress;
-    private volatile NodeStatus status;
+    private volatile MemberStatus status;
 
     StatusBoard(HostParts parts, NodeSnapshots snapshots, NodeMembership membership, FoundingHost founding, DiskWatch diskWatch,
             StartProgress progress, Identity identity) {
@@ -41,7 +41,7 @@ final class StatusBoard extends NodePart {
     }
 
     /** From any thread. */
-    NodeStatus status() {
+    MemberStatus status() {
         return status;
     }
 
@@ -49,14 +49,14 @@ final class StatusBoard extends NodePart {
         status = now(identity);
     }
 
-    private NodeStatus now(Identity identity) {
+    private MemberStatus now(Identity identity) {
         RaftCore core = host.core();
         boolean takesPart = host.takesPart();
         ReplicaId leader = takesPart ? core.leader() : null;
         Role role = takesPart || core.role() == Role.LEARNER ? core.role() : Role.FOLLOWER;
         SortedMap<NodeId, CatchUpProgress> catchUp = new TreeMap<>();
         core.catchUp().forEach((replica, peerProgress) -> catchUp.put(replica.node(), peerProgress));
-        return new NodeStatus(identity, role, core.term(), leader == null ? null : leader.node(), core.commitIndex(),
+        return new MemberStatus(identity, role, core.term(), leader == null ? null : leader.node(), core.commitIndex(),
                 applier.lastApplied().index(), core.lastLog().index(), snapshots.newest().last().index(),
                 applier.published().revision(), core.logBytes(), core.membership(), core.membershipIndex(),
                 core.committedMembership(),

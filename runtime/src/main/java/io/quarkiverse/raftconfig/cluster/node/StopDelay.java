@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -23,10 +23,10 @@ final class StopDelay extends NodePart {
     private static final int CHECK_MILLIS = 100;
     private static final int ANSWER_MILLIS_MAX = 1_000;
 
-    private final Supplier<NodeStatus> status;
+    private final Supplier<MemberStatus> status;
     private volatile boolean isToStop;
 
-    StopDelay(HostParts parts, Supplier<NodeStatus> status) {
+    StopDelay(HostParts parts, Supplier<MemberStatus> status) {
         super(parts);
         this.status = status;
     }
@@ -35,7 +35,7 @@ final class StopDelay extends NodePart {
     CompletionStage<Void> begin(long timeoutMillis) {
         isToStop = true;
         CompletableFuture<Void> over = new CompletableFuture<>();
-        NodeStatus now = status.get();
+        MemberStatus now = status.get();
         if (!now.isNeededForMajority()) {
             over.complete(null);
             return over;

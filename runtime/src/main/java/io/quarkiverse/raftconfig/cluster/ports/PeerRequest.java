@@ -40,7 +40,7 @@ public sealed interface PeerRequest {
         Class<R> responseType();
 
         /** Whether a node with this status knows that the change is made. */
-        boolean isShownBy(NodeStatus status, R response);
+        boolean isShownBy(MemberStatus status, R response);
     }
 
     sealed interface OfMembership extends ToLeader<PeerResponse.MembershipChanged> {
@@ -50,7 +50,7 @@ public sealed interface PeerRequest {
         }
 
         @Override
-        default boolean isShownBy(NodeStatus status, PeerResponse.MembershipChanged response) {
+        default boolean isShownBy(MemberStatus status, PeerResponse.MembershipChanged response) {
             return status.committedMembershipIndex() >= response.membershipIndex();
         }
     }
@@ -84,7 +84,7 @@ public sealed interface PeerRequest {
         }
 
         @Override
-        public boolean isShownBy(NodeStatus status, PeerResponse.Done response) {
+        public boolean isShownBy(MemberStatus status, PeerResponse.Done response) {
             return to == null || to.equals(status.leader());
         }
     }

@@ -189,9 +189,9 @@ public final class ConfigClient {
         return uni(() -> new Tokens(calls).withdraw(application, id, by, timeout));
     }
 
-    /** As {@link Node#scope}. */
+    /** As {@link NodeCalls#scope}. */
     public @Nullable Scope scope() {
-        return calls.node().scope();
+        return calls.scope();
     }
 
     /** The cluster of this node; empty until it belongs to one. On a follower it changes if the cluster is replaced. */

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -35,7 +35,7 @@ class FailingDiskTest {
 
         // then that write may or may not be committed, and the node says that it takes no part any more
         assertThat(cluster.failure(write)).isEqualTo(RequestFailure.OUTCOME_UNKNOWN);
-        NodeStatus status = cluster.node(broken).status();
+        MemberStatus status = cluster.node(broken).status();
         assertThat(status.degraded()).isEqualTo("the data directory can't be written");
         assertThat(status.role()).isEqualTo(Role.FOLLOWER);
         assertThat(status.caughtUp()).isFalse();

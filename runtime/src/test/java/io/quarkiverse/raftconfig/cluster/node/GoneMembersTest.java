@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.node;
 
+import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -9,9 +10,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus.Place;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 
@@ -37,11 +37,11 @@ class GoneMembersTest {
         cluster.startJoiner(node);
         // The others only list the members.
         cluster.with(base -> TestSettings.with(base, new MembershipSettings(true, List.of(), null, 3, 0, GONE_MILLIS)));
-        cluster.await(() -> place(node) == Place.LEARNER);
+        cluster.await(() -> statusOf(node) == MembershipStatus.LEARNER);
     }
 
-    private Place place(NodeId node) {
-        return cluster.node(node).status().place();
+    private MembershipStatus statusOf(NodeId node) {
+        return cluster.node(node).status().membershipStatus();
     }
 
     private Set<NodeId> voters() {
@@ -68,7 +68,7 @@ class GoneMembersTest {
         cluster.time().passMillis(5_000);
         cluster.get(cluster.put(cluster.leader(), "a", "2"));
         cluster.restartJoiner(N4);
-        cluster.await(() -> place(N4) == Place.LEARNER && "2".equals(cluster.value(N4, "a")));
+        cluster.await(() -> statusOf(N4) == MembershipStatus.LEARNER && "2".equals(cluster.value(N4, "a")));
         assertThat(voters()).hasSize(3);
     }
 
@@ -87,7 +87,7 @@ class GoneMembersTest {
 
         // when that one comes back after all, then it votes again, and the fourth learns
         cluster.start(gone);
-        cluster.await(() -> place(gone) == Place.VOTER && place(N4) == Place.LEARNER);
+        cluster.await(() -> statusOf(gone) == MembershipStatus.VOTER && statusOf(N4) == MembershipStatus.LEARNER);
         assertThat(voters()).hasSize(3);
 
         // when it is gone again and comes back without its volume, then the same
@@ -96,7 +96,7 @@ class GoneMembersTest {
         cluster.await(() -> voters().contains(N4));
         cluster.wipe(gone);
         cluster.start(gone);
-        cluster.await(() -> place(gone) == Place.VOTER && "1".equals(cluster.value(gone, "a")));
+        cluster.await(() -> statusOf(gone) == MembershipStatus.VOTER && "1".equals(cluster.value(gone, "a")));
         assertThat(voters()).hasSize(3).doesNotContain(N4);
     }
 
@@ -125,7 +125,7 @@ class GoneMembersTest {
         cluster.time().passMillis(5 * GONE_MILLIS);
         assertThat(voters()).hasSize(3).contains(gone);
         cluster.start(gone);
-        cluster.await(() -> place(gone) == Place.VOTER && cluster.node(gone).status().caughtUp());
+        cluster.await(() -> statusOf(gone) == MembershipStatus.VOTER && cluster.node(gone).status().caughtUp());
     }
 
     @Test
@@ -133,7 +133,7 @@ class GoneMembersTest {
         // given a fourth node, and only one voter left
         addLearner(N4);
         NodeId left = cluster.leader();
-        NodeStatus before = cluster.node(left).status();
+        MemberStatus before = cluster.node(left).status();
         cluster.running().stream().filter(it -> !it.equals(left) && !it.equals(N4)).toList().forEach(cluster::crash);
 
         // then the members are the same after a long time

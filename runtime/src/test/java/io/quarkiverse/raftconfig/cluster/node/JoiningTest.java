@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 
@@ -43,7 +43,7 @@ class JoiningTest {
                 && !cluster.node(N1).status().changing() && cluster.node(N4).status().caughtUp());
         cluster.time().passMillis(10_000);
         assertVoters(cluster, N1, N1, N2, N3);
-        assertThat(cluster.node(N4).status().place()).isEqualTo(NodeStatus.Place.LEARNER);
+        assertThat(cluster.node(N4).status().membershipStatus()).isEqualTo(MembershipStatus.LEARNER);
         assertThat(cluster.value(N4, "a")).isEqualTo("1");
         assertThat(cluster.node(N4).status().identity().clusterId())
                 .isEqualTo(cluster.node(N1).status().identity().clusterId());
@@ -136,7 +136,7 @@ class JoiningTest {
         // when a node that knows all three asks to join, then it is admitted
         cluster.startJoiner(N4);
         cluster.time().passMillis(10_000);
-        assertThat(cluster.node(N4).status().place()).isEqualTo(NodeStatus.Place.LEARNER);
+        assertThat(cluster.node(N4).status().membershipStatus()).isEqualTo(MembershipStatus.LEARNER);
     }
 
     @Test
@@ -231,7 +231,7 @@ class JoiningTest {
 
         // then the leader takes it in
         cluster.await(() -> cluster.node(N4).status().caughtUp());
-        assertThat(cluster.node(N4).status().place()).isEqualTo(NodeStatus.Place.LEARNER);
+        assertThat(cluster.node(N4).status().membershipStatus()).isEqualTo(MembershipStatus.LEARNER);
         assertThat(cluster.node(cluster.leader()).status().membership().addresses()).containsEntry(N4, "n4:7420");
     }
 
@@ -255,7 +255,7 @@ class JoiningTest {
         cluster.time().passMillis(30_000);
 
         // then it is a member, and found there
-        assertThat(cluster.node(N4).status().place()).isEqualTo(NodeStatus.Place.LEARNER);
+        assertThat(cluster.node(N4).status().membershipStatus()).isEqualTo(MembershipStatus.LEARNER);
         assertThat(cluster.node(N4).status().caughtUp()).isTrue();
         assertThat(cluster.node(cluster.leader()).status().membership().addresses()).containsEntry(N4, "new4:7420");
         assertThat(cluster.node(cluster.leader()).status().membership().replicas()).hasSize(4);
@@ -279,7 +279,7 @@ class JoiningTest {
 
         // then it is admitted all the same
         cluster.await(() -> cluster.node(N4).status().caughtUp());
-        assertThat(cluster.node(N4).status().place()).isEqualTo(NodeStatus.Place.LEARNER);
+        assertThat(cluster.node(N4).status().membershipStatus()).isEqualTo(MembershipStatus.LEARNER);
     }
 
     @Test
@@ -355,7 +355,7 @@ class JoiningTest {
         joinFromElsewhere(cluster, N2, 2);
         cluster.time().passMillis(30_000);
         assertVoters(cluster, N1, N1);
-        assertThat(cluster.node(N2).status().place()).isEqualTo(NodeStatus.Place.LEARNER);
+        assertThat(cluster.node(N2).status().membershipStatus()).isEqualTo(MembershipStatus.LEARNER);
     }
 
     @Test

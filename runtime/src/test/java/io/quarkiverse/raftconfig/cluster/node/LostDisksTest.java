@@ -13,10 +13,12 @@ import java.util.concurrent.CompletionStage;
 
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -67,8 +69,8 @@ class LostDisksTest {
 
         // and both say why
         assertThat(cluster.node(wiped).status().waitingFor()).contains("data directory is missing", "PUT /members");
-        assertThat(cluster.node(wiped).status().place()).isEqualTo(NodeStatus.Place.BLANK);
-        assertThat(cluster.node(third).status().peers().get(wiped)).extracting(NodeStatus.Peer::problem).asString()
+        assertThat(cluster.node(wiped).status().membershipStatus()).isEqualTo(MembershipStatus.BLANK);
+        assertThat(cluster.node(third).status().peers().get(wiped)).extracting(PeerStatus::problem).asString()
                 .contains("empty data directory");
 
         // and with the old leader the write is there again
@@ -97,7 +99,7 @@ class LostDisksTest {
         assertVoters(cluster, leader, N1, N2, N3);
         assertThat(replica(cluster.node(leader).status(), wiped)).isNotEqualTo(old)
                 .isEqualTo(cluster.node(wiped).status().identity().replica());
-        assertThat(cluster.node(leader).status().peers().get(wiped)).extracting(NodeStatus.Peer::problem).isNull();
+        assertThat(cluster.node(leader).status().peers().get(wiped)).extracting(PeerStatus::problem).isNull();
         writer.check(List.of(N1, N2, N3));
 
         // and counts: with it and one other there is a majority
@@ -173,7 +175,7 @@ class LostDisksTest {
     }
 
     private static CompletionStage<Long> changeSeat(VirtualCluster cluster, NodeId leader, NodeId node, WantedMember seat) {
-        NodeStatus status = cluster.node(leader).status();
+        MemberStatus status = cluster.node(leader).status();
         SortedMap<NodeId, WantedMember> seats = WantedMember.allOf(status.membership());
         seats.put(node, seat);
         return Memberships.change(cluster.node(leader), new MembershipRequest(status.membershipIndex(), seats), 10_000);
@@ -210,7 +212,7 @@ class LostDisksTest {
         // when that one dies, then the next one continues
         cluster.crash(leader);
         cluster.time().passMillis(30_000);
-        assertThat(cluster.node(wiped).status().place()).isEqualTo(NodeStatus.Place.VOTER);
+        assertThat(cluster.node(wiped).status().membershipStatus()).isEqualTo(MembershipStatus.VOTER);
         assertThat(cluster.node(cluster.leader()).status().membership().replicas()).hasSize(5);
     }
 
@@ -228,8 +230,8 @@ class LostDisksTest {
         cluster.time().passMillis(60_000);
 
         // then the other has its place again
-        assertThat(cluster.node(wiped.get(1)).status().place()).isEqualTo(NodeStatus.Place.VOTER);
-        assertThat(cluster.node(wiped.get(0)).status().place()).isNotEqualTo(NodeStatus.Place.VOTER);
+        assertThat(cluster.node(wiped.get(1)).status().membershipStatus()).isEqualTo(MembershipStatus.VOTER);
+        assertThat(cluster.node(wiped.get(0)).status().membershipStatus()).isNotEqualTo(MembershipStatus.VOTER);
     }
 
     @Test
@@ -296,7 +298,7 @@ class LostDisksTest {
         cluster.time().passMillis(40_000);
 
         // then the learner is a member no more, and the leader still is
-        NodeStatus status = cluster.node(node).status();
+        MemberStatus status = cluster.node(node).status();
         assertThat(status.role()).isEqualTo(Role.LEADER);
         assertThat(status.membership().learners()).isEmpty();
         assertThat(status.membership().voters()).hasSize(5).contains(status.identity().replica());

@@ -18,9 +18,10 @@ import java.util.logging.Level;
 
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -56,14 +57,14 @@ class MembershipOfNodesTest {
         cluster.await(() -> cluster.node(N5).status().caughtUp() && cluster.node(N4).status().caughtUp());
         cluster.time().passMillis(100);
         assertVoters(cluster, N5, N1, N2, N3, N4, N5);
-        assertThat(cluster.node(N5).status().place()).isEqualTo(NodeStatus.Place.VOTER);
+        assertThat(cluster.node(N5).status().membershipStatus()).isEqualTo(MembershipStatus.VOTER);
         assertThat(cluster.leader()).isEqualTo(leader);
 
         // and when they are to leave, they do
         cluster.get(change(cluster, leader, List.of(N1, N2, N3)));
         cluster.time().passMillis(100);
         assertVoters(cluster, N2, N1, N2, N3);
-        assertThat(cluster.node(N5).status().place()).isEqualTo(NodeStatus.Place.REMOVED);
+        assertThat(cluster.node(N5).status().membershipStatus()).isEqualTo(MembershipStatus.REMOVED);
         assertThat(cluster.leader()).isEqualTo(leader);
         writer.check(List.of(N1, N2, N3));
         assertThat(writer.longestMillis).isLessThan(50);
@@ -125,7 +126,7 @@ class MembershipOfNodesTest {
         assertThat(cluster.node(follower).status().committedMembershipIndex()).isEqualTo(index);
         assertThat(cluster.node(follower).status().membership().learners()).extracting(ReplicaId::node).containsExactly(N4);
         cluster.await(() -> cluster.node(N4).status().hasState());
-        assertThat(cluster.node(N4).status().place()).isEqualTo(NodeStatus.Place.LEARNER);
+        assertThat(cluster.node(N4).status().membershipStatus()).isEqualTo(MembershipStatus.LEARNER);
         assertVoters(cluster, follower, N1, N2, N3);
     }
 
@@ -153,7 +154,7 @@ class MembershipOfNodesTest {
 
         // then it still hears that it has left
         assertThat(cluster.node(follower).status().committedMembershipIndex()).isEqualTo(index);
-        assertThat(cluster.node(follower).status().place()).isEqualTo(NodeStatus.Place.REMOVED);
+        assertThat(cluster.node(follower).status().membershipStatus()).isEqualTo(MembershipStatus.REMOVED);
         assertThat(cluster.time().nowMillis() - begunAt).isLessThan(200);
     }
 
@@ -192,7 +193,7 @@ class MembershipOfNodesTest {
         // then another leads soon, and the old one knows that it has left
         cluster.await(() -> cluster.leaderOrNull() != null && rest.contains(cluster.leader()));
         assertVoters(cluster, cluster.leader(), rest.toArray(NodeId[]::new));
-        assertThat(cluster.node(leader).status().place()).isEqualTo(NodeStatus.Place.REMOVED);
+        assertThat(cluster.node(leader).status().membershipStatus()).isEqualTo(MembershipStatus.REMOVED);
         writer.check(rest);
         assertThat(writer.longestMillis).isLessThan(30);
     }
@@ -234,7 +235,7 @@ class MembershipOfNodesTest {
 
             // and it accepts them again when it is a member again
             cluster.get(change(cluster, rest.get(0), List.of(N1, N2, N3)));
-            cluster.await(() -> cluster.node(leaving).status().place() == NodeStatus.Place.VOTER);
+            cluster.await(() -> cluster.node(leaving).status().membershipStatus() == MembershipStatus.VOTER);
             cluster.get(cluster.put(leaving, "a", "1"));
         }
     }
@@ -343,7 +344,7 @@ class MembershipOfNodesTest {
 
         // when it is started again, then it soon learns that, and no caller has to wait
         cluster.start(gone);
-        cluster.await(() -> cluster.node(gone).status().place() == NodeStatus.Place.REMOVED);
+        cluster.await(() -> cluster.node(gone).status().membershipStatus() == MembershipStatus.REMOVED);
         assertThat(cluster.failureText(cluster.put(gone, "b", "1"))).contains("not a member of the cluster any more");
     }
 
@@ -357,7 +358,7 @@ class MembershipOfNodesTest {
             cluster.network().moved(moving, address);
             cluster.start(moving);
             cluster.awaitLeader();
-            NodeStatus status = cluster.node(N1).status();
+            MemberStatus status = cluster.node(N1).status();
             SortedMap<NodeId, WantedMember> seats = WantedMember.allOf(status.membership());
             seats.put(moving, new WantedMember(address, true));
             cluster.get(Memberships.change(cluster.node(N1), new MembershipRequest(status.membershipIndex(), seats), 10_000));
@@ -374,7 +375,7 @@ class MembershipOfNodesTest {
         // given three nodes, all where the lists have them
         VirtualCluster cluster = VirtualCluster.running(3, 1);
         NodeId leader = cluster.leader();
-        NodeStatus status = cluster.node(leader).status();
+        MemberStatus status = cluster.node(leader).status();
 
         // when the new address of one does not answer, then that is rejected, though the lists have another one
         SortedMap<NodeId, WantedMember> seats = WantedMember.allOf(status.membership());
@@ -425,7 +426,7 @@ class MembershipOfNodesTest {
         NodeId leader = cluster.leader();
         cluster.startBlank(N4);
         cluster.time().passMillis(1_000);
-        NodeStatus before = cluster.node(leader).status();
+        MemberStatus before = cluster.node(leader).status();
         assertThat(before.connected()).containsKey(N4);
 
         // when it is to be a voter, then that is refused, and if it is a learner by then, too
@@ -451,7 +452,7 @@ class MembershipOfNodesTest {
         NodeId leader = cluster.leader();
         NodeId down = cluster.follower();
         cluster.crash(down);
-        NodeStatus before = cluster.node(leader).status();
+        MemberStatus before = cluster.node(leader).status();
 
         // when it is to be found elsewhere, where it is not, then that is refused, for it may be another one there
         SortedMap<NodeId, WantedMember> seats = WantedMember.allOf(before.membership());
@@ -473,7 +474,7 @@ class MembershipOfNodesTest {
         cluster.crash(N4);
 
         // when others change, then it stays
-        NodeStatus before = cluster.node(leader).status();
+        MemberStatus before = cluster.node(leader).status();
         SortedMap<NodeId, WantedMember> seats = WantedMember.allOf(before.membership());
         assertThat(seats).containsEntry(N4, new WantedMember(null, false));
         seats.remove(cluster.follower());
@@ -514,7 +515,7 @@ class MembershipOfNodesTest {
             fault.accept(cluster, N4);
 
             // when it is to be a voter
-            NodeStatus before = cluster.node(follower).status();
+            MemberStatus before = cluster.node(follower).status();
             CompletionStage<Long> changed = Memberships.change(cluster.node(follower),
                     request(before.membershipIndex(), List.of(N1, N2, N3, N4), List.of()), 60_000);
 
@@ -593,7 +594,7 @@ class MembershipOfNodesTest {
             assertThat(cluster.get(told)).isIn("done", "OUTCOME_UNKNOWN");
             assertThat(told.join().equals("done") || !answered).isTrue();
             cluster.await(() -> cluster.leaderOrNull() != null && !cluster.node(cluster.leader()).status().changing());
-            NodeStatus status = cluster.node(cluster.leader()).status();
+            MemberStatus status = cluster.node(cluster.leader()).status();
             assertThat(status.membership().isJoint()).isFalse();
             CompletionStage<Outcome> write = cluster.put(follower, "after", "1");
             assertThat(cluster.get(write)).isInstanceOf(Outcome.Applied.class);

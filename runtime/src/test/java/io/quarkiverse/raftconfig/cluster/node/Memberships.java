@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
@@ -27,7 +27,7 @@ final class Memberships {
 
     static CompletionStage<Long> change(VirtualCluster cluster, NodeId through, List<NodeId> voters,
             List<NodeId> learners) {
-        NodeStatus now = cluster.node(through).status();
+        MemberStatus now = cluster.node(through).status();
         return change(cluster.node(through), request(now.membershipIndex(), voters, learners), 10_000);
     }
 
@@ -45,14 +45,14 @@ final class Memberships {
     }
 
     static void assertVoters(VirtualCluster cluster, NodeId at, NodeId... voters) {
-        NodeStatus status = cluster.node(at).status();
+        MemberStatus status = cluster.node(at).status();
         assertThat(status.membership().isJoint()).isFalse();
         assertThat(status.membership().voters()).extracting(ReplicaId::node).containsExactly(voters);
         assertThat(status.changing()).isFalse();
         assertThat(status.committedMembershipIndex()).isEqualTo(status.membershipIndex());
     }
 
-    static ReplicaId replica(NodeStatus status, NodeId node) {
+    static ReplicaId replica(MemberStatus status, NodeId node) {
         return status.membership().replicas().stream().filter(replica -> replica.node().equals(node)).findFirst().orElseThrow();
     }
 

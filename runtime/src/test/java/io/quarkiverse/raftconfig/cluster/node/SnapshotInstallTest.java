@@ -18,10 +18,11 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest.InstallSnapshot;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -222,7 +223,7 @@ class SnapshotInstallTest {
         loseChunks((receiver, chunk) -> lost.add(chunk.offset()));
         NodeId added = VirtualCluster.id(4);
         cluster.startBlank(added);
-        NodeStatus before = cluster.node(cluster.leader()).status();
+        MemberStatus before = cluster.node(cluster.leader()).status();
 
         // when it is to be a voter
         SortedMap<NodeId, WantedMember> members = new TreeMap<>(WantedMember.allOf(before.membership()));
@@ -230,11 +231,11 @@ class SnapshotInstallTest {
         Memberships.change(cluster.node(cluster.leader()), new MembershipRequest(before.membershipIndex(), members), 60_000);
 
         // then it becomes one, though more sendings ended early than may end in vain
-        for (int i = 0; i < 100 && cluster.node(added).status().place() != NodeStatus.Place.VOTER; i++) {
+        for (int i = 0; i < 100 && cluster.node(added).status().membershipStatus() != MembershipStatus.VOTER; i++) {
             cluster.time().passMillis(1_000);
         }
         assertThat(lost).hasSizeGreaterThan(5);
-        assertThat(cluster.node(added).status().place()).isEqualTo(NodeStatus.Place.VOTER);
+        assertThat(cluster.node(added).status().membershipStatus()).isEqualTo(MembershipStatus.VOTER);
     }
 
     @Test
@@ -243,7 +244,7 @@ class SnapshotInstallTest {
         loseChunks((receiver, chunk) -> true);
         NodeId added = VirtualCluster.id(4);
         cluster.startBlank(added);
-        NodeStatus before = cluster.node(cluster.leader()).status();
+        MemberStatus before = cluster.node(cluster.leader()).status();
 
         // when it is to be a voter
         SortedMap<NodeId, WantedMember> members = new TreeMap<>(WantedMember.allOf(before.membership()));
@@ -449,7 +450,7 @@ class SnapshotInstallTest {
         });
 
         // when it is asked for, then the change is not given up
-        NodeStatus leader = cluster.node(cluster.leader()).status();
+        MemberStatus leader = cluster.node(cluster.leader()).status();
         List<NodeId> voters = new ArrayList<>(cluster.running());
         CompletionStage<Long> change = Memberships.change(cluster.node(cluster.leader()),
                 Memberships.request(leader.membershipIndex(), voters, List.of()), 120_000);
@@ -474,7 +475,7 @@ class SnapshotInstallTest {
         away = cluster.follower();
         cluster.network().lose((receiver, what) -> receiver.equals(away) && what instanceof Message.AppendEntries);
         write(10);
-        NodeStatus leader = cluster.node(cluster.leader()).status();
+        MemberStatus leader = cluster.node(cluster.leader()).status();
         SnapshotPoint point = new SnapshotPoint(new Position(leader.commitIndex(), leader.term()), leader.membership(),
                 leader.membershipIndex());
         byte[] begin = new byte[CHUNK_BYTES];

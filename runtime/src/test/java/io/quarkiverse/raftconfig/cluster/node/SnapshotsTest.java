@@ -7,7 +7,8 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Position;
@@ -170,7 +171,7 @@ class SnapshotsTest {
         cluster.get(cluster.put(follower, "a", "1"));
         RaftNode node = cluster.node(follower);
 
-        NodeStatus status = cluster.get(node.takeSnapshot(5_000).thenApply(last -> node.status()));
+        MemberStatus status = cluster.get(node.takeSnapshot(5_000).thenApply(last -> node.status()));
 
         assertThat(status.snapshotIndex()).isEqualTo(status.lastApplied());
     }
@@ -183,7 +184,7 @@ class SnapshotsTest {
         NodeId leader = cluster.leader();
         cluster.get(cluster.put(leader, "a", "1"));
         cluster.get(Memberships.change(cluster, leader, List.of(leader, Memberships.third(leader, leaving))));
-        cluster.await(() -> cluster.node(leaving).status().place() == NodeStatus.Place.REMOVED);
+        cluster.await(() -> cluster.node(leaving).status().membershipStatus() == MembershipStatus.REMOVED);
         cluster.get(cluster.node(leaving).takeSnapshot(5_000));
 
         // when it starts again

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.raft.Message;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -90,7 +90,7 @@ class TransferOfNodesTest {
         NodeId next = cluster.follower();
         NodeId third = third(leaving, next);
         CompletionStage<Long> change = Memberships.change(cluster, third, List.of(next, third));
-        cluster.await(() -> cluster.node(leaving).status().place() == NodeStatus.Place.REMOVED);
+        cluster.await(() -> cluster.node(leaving).status().membershipStatus() == MembershipStatus.REMOVED);
         assertThat(cluster.leader()).isEqualTo(leaving);
 
         // when another is to lead, then it does

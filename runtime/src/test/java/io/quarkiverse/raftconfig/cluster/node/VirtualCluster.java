@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
@@ -237,7 +237,7 @@ public final class VirtualCluster {
         NodeId leader = null;
         long term = -1;
         for (NodeId id : running()) {
-            NodeStatus status = node(id).status();
+            MemberStatus status = node(id).status();
             if (status.role() == Role.LEADER && status.term() > term) {
                 leader = id;
                 term = status.term();

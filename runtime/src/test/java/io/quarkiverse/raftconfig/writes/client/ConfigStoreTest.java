@@ -402,8 +402,7 @@ class ConfigStoreTest {
     void aRollbackUnderAKeyThatHasExpiredIsCheckedLikeAnyOther() {
         // given a value that is longer than may be by now, and a key that was used long ago
         replica.leaderMillis -= 700_000;
-        replica.propose(transaction(new Change("a", "x".repeat(11), Expectation.none())), 1_000, unchecked -> {
-        });
+        replica.propose(transaction(new Change("a", "x".repeat(11), Expectation.none())), 1_000);
         store.put("a", "1", WriteOptions.DEFAULTS.withIdempotencyKey("k"));
         replica.leaderMillis += 700_000;
 

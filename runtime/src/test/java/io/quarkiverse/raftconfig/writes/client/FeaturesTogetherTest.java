@@ -159,8 +159,7 @@ class FeaturesTogetherTest {
         write(Write.Origin.JAVA, null, MINUTE, null, put(PASSWORD, "temporary"));
         store.put(PASSWORD, "third");
         leader.pass(Duration.ofSeconds(10));
-        node.propose(new Rollback("", null, "key", 2, ""), 0, unchecked -> {
-        });
+        node.propose(new Rollback("", null, "key", 2, ""), 0);
 
         // then the status says what to do, and a backup can be restored
         leader.pass(Duration.ofHours(1));
@@ -361,8 +360,7 @@ class FeaturesTogetherTest {
         store.put("overwritten", "1");
         var removal = new Transaction("ann", null, null, List.of(put("name", null)));
         store.put("name", "Cups");
-        node.propose(Plans.planned(removal, PlannedTime.after(Duration.ofMinutes(5)), null, node.state(), false), 0, it -> {
-        });
+        node.propose(Plans.planned(removal, PlannedTime.after(Duration.ofMinutes(5)), null, node.state(), false), 0);
 
         // when their times have passed
         leader.pass(Duration.ofMinutes(10));

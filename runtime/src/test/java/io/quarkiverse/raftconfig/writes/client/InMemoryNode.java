@@ -6,24 +6,26 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.Applications;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -141,6 +143,16 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
+    public SortedMap<Build, Caveats> caveats() {
+        return new TreeMap<>();
+    }
+
+    @Override
+    public boolean knowsOtherBuilds() {
+        return true;
+    }
+
+    @Override
     public Applications applications() {
         throw new UnsupportedOperationException();
     }
@@ -151,7 +163,7 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
-    public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<Verdicts> verdicts) {
+    public CompletionStage<Outcome> propose(Command command, long timeoutMillis) {
         proposals++;
         RequestFailure kind = failureOfNext == null ? failureOfProposals : failureOfNext;
         failureOfNext = null;
@@ -174,12 +186,6 @@ public final class InMemoryNode extends UnusedNode {
     public CompletionStage<PublishedState> readLinearizable(long timeoutMillis) {
         linearizableReads++;
         return answer(state::published);
-    }
-
-    @Override
-    public CompletionStage<PublishedState> readForDryRun(StampedCommand write, long timeoutMillis,
-            Consumer<Verdicts> verdicts) {
-        return readLinearizable(timeoutMillis);
     }
 
     @Override
@@ -227,10 +233,10 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
-    public NodeStatus status() {
+    public MemberStatus status() {
         Membership membership = Membership.BLANK.atFeatureLevel(featureLevel);
         Identity self = new Identity(new NodeId("a"), new StorageId(1, 1), clusterId);
-        return new NodeStatus(self, Role.LEADER, 1, self.nodeId(), index, index, index, 0, state.published().revision(), 0,
+        return new MemberStatus(self, Role.LEADER, 1, self.nodeId(), index, index, index, 0, state.published().revision(), 0,
                 membership, 0, membership, 0, false, new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), new TreeMap<>(),
                 new TreeMap<>(), true, true, false, null, null);
     }

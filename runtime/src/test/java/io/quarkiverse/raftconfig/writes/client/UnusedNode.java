@@ -11,21 +11,19 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
-import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.state.Command;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Position;
 
 /** What the client does not ask a node for. */
-abstract class UnusedNode implements Node, Cluster {
+abstract class UnusedNode implements MemberNode {
 
     /** Calls wait on the real clock, and a stall of the machine must not end them. */
     TimeLimits limits = new TimeLimits(10);
@@ -46,17 +44,7 @@ abstract class UnusedNode implements Node, Cluster {
     }
 
     @Override
-    public CompletionStage<Outcome> propose(Command command, long timeoutMillis) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
     public void runs(Application application) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public long ageMillis() {
         throw new UnsupportedOperationException();
     }
 
@@ -96,7 +84,7 @@ abstract class UnusedNode implements Node, Cluster {
     }
 
     @Override
-    public CompletionStage<NodeStatus> confirmedStatus(long timeoutMillis) {
+    public CompletionStage<MemberStatus> confirmedStatus(long timeoutMillis) {
         throw new UnsupportedOperationException();
     }
 
@@ -131,7 +119,7 @@ abstract class UnusedNode implements Node, Cluster {
     }
 
     @Override
-    public Cluster cluster() {
-        return this;
+    public void reportCaveats(Caveats caveats) {
+        throw new UnsupportedOperationException();
     }
 }

@@ -7,8 +7,9 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.cluster.ask.Applications;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.cluster.Members;
 import io.quarkiverse.raftconfig.rest.http.Responses;
@@ -23,8 +24,9 @@ record AllInstances(Frame.Census census, List<String> missingMembers) {
 
     /** @throws Problem on a follower */
     static Uni<AllInstances> of(Node node) {
-        Applications applications = Members.requireMember(node).applications();
-        NodeStatus status = node.status();
+        MemberNode self = Members.requireMember(node);
+        Applications applications = self.applications();
+        MemberStatus status = self.status();
         SortedMap<NodeId, CompletableFuture<Frame.Census>> answers = new TreeMap<>();
         answers.put(status.identity().nodeId(), applications.census().toCompletableFuture());
         status.membership().replicas().forEach(replica -> answers.computeIfAbsent(replica.node(),

@@ -142,7 +142,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
 
     /** The hosts of the members, with the port of this one. A single member has no address but that of the request. */
     private String follow(Call call) {
-        Collection<String> members = node.status().membership().addresses().values();
+        Collection<String> members = Members.requireMember(node).status().membership().addresses().values();
         Stream<String> hosts = members.size() > 1 ? members.stream().map(it -> HostAndPort.parse(it).host())
                 : Stream.of(call.host());
         return hosts.map(host -> new HostAndPort(host, settings.followersPort()).toString()).distinct()

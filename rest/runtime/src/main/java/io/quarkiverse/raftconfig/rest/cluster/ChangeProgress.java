@@ -5,8 +5,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -22,7 +22,7 @@ enum ChangeProgress {
     /** The new membership is committed. */
     DONE;
 
-    static ChangeProgress of(MembershipRequest change, NodeStatus now) {
+    static ChangeProgress of(MembershipRequest change, MemberStatus now) {
         Membership latest = now.membership();
         if (now.membershipIndex() <= change.membershipIndex()) {
             return NOT_SEEN;

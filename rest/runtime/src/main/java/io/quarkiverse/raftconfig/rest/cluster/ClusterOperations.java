@@ -5,9 +5,9 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
@@ -32,17 +32,17 @@ public final class ClusterOperations {
     /** Handles {@code {"to": "b"}} on any node. Completes when node b leads. */
     public Uni<ResponseBuilder> transferLeadership(Call call) {
         Caller.of(call).requireAdmin();
-        Cluster cluster = Members.requireMember(node);
+        MemberNode member = Members.requireMember(node);
         Timeout timeout = call.timeout();
         NodeId to = node(call, "to");
         return Caller.of(call).audited("transfer the leadership to " + to, Uni.createFrom()
-                .item(() -> voter(to, node.status()))
+                .item(() -> voter(to, member.status()))
                 // The membership that this node knows may be outdated.
                 .onFailure(Problem.class)
-                .recoverWithUni(() -> Responses.onWorker(() -> cluster.confirmedStatus(timeout.leftMillis()))
+                .recoverWithUni(() -> Responses.onWorker(() -> member.confirmedStatus(timeout.leftMillis()))
                         .map(now -> voter(to, now)))
                 .chain(voter -> Responses
-                        .onWorker(() -> cluster.askLeader(new PeerRequest.Transfer(timeout.leftMillis(), voter))))
+                        .onWorker(() -> member.askLeader(new PeerRequest.Transfer(timeout.leftMillis(), voter))))
                 .map(done -> Responses.ok(Json.object().put("to", to.value()))));
     }
 
@@ -51,8 +51,7 @@ public final class ClusterOperations {
         Caller.of(call).requireAdmin();
         Timeout timeout = call.timeout();
         NodeId named = node(call, "nodeId");
-        Members.requireMember(node);
-        if (!node.status().membership().names(named)) {
+        if (!Members.requireMember(node).status().membership().names(named)) {
             throw Problem.conflict("There is no member " + named + ". This is node " + node.status().identity().nodeId());
         }
         return Caller.of(call).audited("take a snapshot of " + named, Uni.createFrom().deferred(
@@ -63,8 +62,8 @@ public final class ClusterOperations {
 
     /** Takes one of this node. */
     public Uni<ObjectNode> takeSnapshot(long timeoutMillis) {
-        Cluster cluster = Members.requireMember(node);
-        return Responses.onWorker(() -> cluster.takeSnapshot(timeoutMillis))
+        MemberNode member = Members.requireMember(node);
+        return Responses.onWorker(() -> member.takeSnapshot(timeoutMillis))
                 .map(last -> Json.object().put("nodeId", node.status().identity().nodeId().value())
                         .put("snapshotIndex", last.index()).put("snapshotTerm", last.term()));
     }
@@ -81,11 +80,11 @@ public final class ClusterOperations {
         }
         Timeout timeout = call.timeout();
         call.throwIfInvalid();
-        Cluster cluster = Members.requireMember(node);
+        MemberNode member = Members.requireMember(node);
         return Caller.of(call).audited("raise the feature level to " + level, Responses
-                .onWorker(() -> cluster.askLeader(new PeerRequest.RaiseFeatureLevel(timeout.leftMillis(), level)))
+                .onWorker(() -> member.askLeader(new PeerRequest.RaiseFeatureLevel(timeout.leftMillis(), level)))
                 .map(done -> {
-                    int now = node.status().committedMembership().featureLevel();
+                    int now = member.status().featureLevel();
                     if (now > level) {
                         throw Problem.conflict("The cluster is at feature level " + now + ", which never falls");
                     }
@@ -116,7 +115,7 @@ public final class ClusterOperations {
     }
 
     /** @throws Problem if {@code to} is not a voter */
-    private static NodeId voter(NodeId to, NodeStatus now) {
+    private static NodeId voter(NodeId to, MemberStatus now) {
         if (now.membership().voters().stream().anyMatch(it -> it.node().equals(to))) {
             return to;
         }

@@ -4,9 +4,8 @@ import java.util.function.Supplier;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.http.Checks;
@@ -25,14 +24,14 @@ public final class MemberAnswers {
      * @param here the answer if this node is that member
      */
     public static Uni<ObjectNode> of(Node node, String id, PeerRequest.ToApplication question, Supplier<Uni<ObjectNode>> here) {
-        NodeStatus status = node.status();
-        Cluster cluster = node.cluster();
-        if (status.identity().nodeId().value().equals(id)) {
+        if (node.status().identity().nodeId().value().equals(id)) {
             return here.get();
-        } else if (cluster == null || !NodeId.isValid(id) || !status.membership().names(new NodeId(id))) {
+        }
+        if (!(node instanceof MemberNode member) || !NodeId.isValid(id)
+                || !member.status().membership().names(new NodeId(id))) {
             throw Problem.notFound("There is no member " + Checks.printable(id));
         }
-        return Responses.onWorker(() -> cluster.askApplication(new NodeId(id), question))
+        return Responses.onWorker(() -> member.askApplication(new NodeId(id), question))
                 .map(json -> Json.readObject(json.toArray()));
     }
 }

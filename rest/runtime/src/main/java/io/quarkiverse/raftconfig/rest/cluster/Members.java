@@ -12,10 +12,10 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -47,7 +47,9 @@ public final class Members {
 
     public Uni<ResponseBuilder> read(Call call) {
         Caller.of(call).requireAny();
-        NodeStatus status = node.status();
+        if (!(node.status() instanceof MemberStatus status)) {
+            return Uni.createFrom().item(Responses.ok(MembershipViews.empty()).header("ETag", ETags.of(0)));
+        }
         return Uni.createFrom().item(Responses.ok(MembershipViews.whole(status))
                 .header("ETag", ETags.of(status.committedMembershipIndex())));
     }
@@ -91,18 +93,17 @@ public final class Members {
     }
 
     /** @throws Problem on a follower, which does not know the members */
-    public static Cluster requireMember(Node node) {
-        Cluster cluster = node.cluster();
-        if (cluster == null) {
+    public static MemberNode requireMember(Node node) {
+        if (!(node instanceof MemberNode member)) {
             throw Problem.conflict("This node is a follower. Send the request to a member");
         }
-        return cluster;
+        return member;
     }
 
     /** @param wanted computes the new members from the index in {@code If-Match} and the status of this node */
     private Uni<ResponseBuilder> change(Call call, String what,
-            BiFunction<Long, NodeStatus, SortedMap<NodeId, WantedMember>> wanted) {
-        Cluster cluster = requireMember(node);
+            BiFunction<Long, MemberStatus, SortedMap<NodeId, WantedMember>> wanted) {
+        MemberNode self = requireMember(node);
         Long index = ETags.newest(call.header("If-Match"), call.checks(),
                 "must be an ETag of GET /members, such as \"42\"");
         Timeout timeout = call.timeout();
@@ -111,11 +112,11 @@ public final class Members {
             throw Problem.preconditionRequired("A membership change must name the membership that it is based on: send the "
                     + "ETag of GET /members as If-Match");
         }
-        Function<NodeStatus, Uni<ResponseBuilder>> attempt = now -> change(cluster, call,
+        Function<MemberStatus, Uni<ResponseBuilder>> attempt = now -> change(self, call,
                 new MembershipRequest(index, wanted.apply(index, now)), timeout);
-        return Caller.of(call).audited(what, Uni.createFrom().deferred(() -> attempt.apply(node.status()))
+        return Caller.of(call).audited(what, Uni.createFrom().deferred(() -> attempt.apply(self.status()))
                 .onFailure(Members::mayBeOutdated)
-                .recoverWithUni(() -> Responses.onWorker(() -> cluster.confirmedStatus(timeout.leftMillis()))
+                .recoverWithUni(() -> Responses.onWorker(() -> self.confirmedStatus(timeout.leftMillis()))
                         .chain(attempt::apply)));
     }
 
@@ -125,19 +126,19 @@ public final class Members {
                 : isOfKind(RequestFailure.MEMBERSHIP_MISMATCH, failure);
     }
 
-    private Uni<ResponseBuilder> change(Cluster cluster, Call call, MembershipRequest change, Timeout timeout) {
+    private Uni<ResponseBuilder> change(MemberNode self, Call call, MembershipRequest change, Timeout timeout) {
         return Responses
-                .onWorker(() -> cluster.askLeader(new PeerRequest.ChangeMembership(timeout.leftMillis(), change)))
-                .map(changed -> done(change, changed.membershipIndex()))
+                .onWorker(() -> self.askLeader(new PeerRequest.ChangeMembership(timeout.leftMillis(), change)))
+                .map(changed -> done(change, changed.membershipIndex(), self.status()))
                 .onFailure(failure -> isOfKind(RequestFailure.OUTCOME_UNKNOWN, failure))
-                .recoverWithItem(failure -> timedOut(call, change, failure));
+                .recoverWithItem(failure -> timedOut(call, change, failure, self.status()));
     }
 
     /**
      * The current members, for a change of one of them. It uses the committed membership, because a later one may be discarded
      * and its index used for another.
      */
-    static SortedMap<NodeId, WantedMember> current(long index, NodeStatus now) {
+    static SortedMap<NodeId, WantedMember> current(long index, MemberStatus now) {
         requireCurrent(index, now);
         if (now.committedMembership().isJoint()) {
             throw Problem
@@ -146,7 +147,7 @@ public final class Members {
         return WantedMember.allOf(now.committedMembership());
     }
 
-    private static void requireCurrent(long index, NodeStatus now) {
+    private static void requireCurrent(long index, MemberStatus now) {
         if (index != now.committedMembershipIndex()) {
             throw Problem.membershipMismatch(now.committedMembershipIndex());
         }
@@ -157,12 +158,11 @@ public final class Members {
     }
 
     /** Reports how far the change has come, if this node can see it. */
-    private ResponseBuilder timedOut(Call call, MembershipRequest change, Throwable failure) {
-        NodeStatus now = node.status();
+    private static ResponseBuilder timedOut(Call call, MembershipRequest change, Throwable failure, MemberStatus now) {
         ChangeProgress progress = ChangeProgress.of(change, now);
         return switch (progress) {
             case NOT_SEEN -> Problem.of(failure).response();
-            case DONE -> done(change, now.membershipIndex());
+            case DONE -> done(change, now.membershipIndex(), now);
             case CATCHING_UP, JOINT -> Response.status(202).type(MediaTypes.JSON)
                     .entity(Json.bytes(MembershipViews.whole(now).put("progress",
                             progress == ChangeProgress.JOINT ? "joint" : "catching-up")))
@@ -171,10 +171,10 @@ public final class Members {
         };
     }
 
-    private ResponseBuilder done(MembershipRequest change, long index) {
+    private static ResponseBuilder done(MembershipRequest change, long index, MemberStatus now) {
         ObjectNode view = Json.object().put("index", index);
         ArrayNode list = view.putArray("members");
-        SortedMap<NodeId, String> known = node.status().membership().addresses();
+        SortedMap<NodeId, String> known = now.membership().addresses();
         change.members().forEach((id, member) -> list.addObject().put("id", id.value())
                 .put("address", member.address() == null ? known.get(id) : member.address()).put("voter", member.voter()));
         return Responses.ok(view).header("ETag", ETags.of(index));

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.CatchUpProgress;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -17,15 +17,21 @@ final class MembershipViews {
     }
 
     /** The latest membership with the state of each member, and the committed one. */
-    static ObjectNode whole(NodeStatus status) {
+    static ObjectNode whole(MemberStatus status) {
         ObjectNode view = membership(status.membership(), status.membershipIndex(), status);
         view.put("changing", status.changing());
         view.set("committed", membership(status.committedMembership(), status.committedMembershipIndex(), null));
         return view;
     }
 
+    /** As {@link #whole}, for a follower, which knows no members. */
+    static ObjectNode empty() {
+        return membership(Membership.BLANK, 0, null).put("changing", false).set("committed",
+                membership(Membership.BLANK, 0, null));
+    }
+
     /** @param status for the state of each member; null to leave it out */
-    static ObjectNode membership(Membership membership, long index, @Nullable NodeStatus status) {
+    static ObjectNode membership(Membership membership, long index, @Nullable MemberStatus status) {
         ObjectNode view = Json.object().put("index", index).put("joint", membership.isJoint());
         ArrayNode list = view.putArray("members");
         for (ReplicaId replica : membership.replicas()) {
@@ -44,7 +50,7 @@ final class MembershipViews {
     }
 
     /** Values that only the leader knows are null on other nodes, and for a replica with another data directory. */
-    private static void addState(ObjectNode member, ReplicaId replica, NodeStatus status) {
+    private static void addState(ObjectNode member, ReplicaId replica, MemberStatus status) {
         boolean isSelf = replica.equals(status.identity().replica());
         boolean leads = isSelf && replica.node().equals(status.leader());
         member.put("connected", isSelf || replica.equals(status.connected().get(replica.node())));

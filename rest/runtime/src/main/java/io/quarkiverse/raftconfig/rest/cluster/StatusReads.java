@@ -15,8 +15,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.cluster.follow.Frame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -83,31 +87,31 @@ public final class StatusReads {
                 .map(bytes -> view(node.status(), node.state(), bytes.orElse(null)));
     }
 
+    /** Both roles have the same fields. Those that only a member knows are empty here, and {@link #fillIn} sets them. */
     private ObjectNode view(NodeStatus status, PublishedState state, @Nullable Long freeBytes) {
-        NodeId leader = status.leader();
         ClusterId cluster = status.identity().clusterId();
         ObjectNode view = Json.object()
                 .put("nodeId", status.identity().nodeId().value())
                 .put("clusterId", cluster == null ? null : cluster.toString())
                 .put("storageId", status.identity().storageId().toString())
                 .put("role", status.role().name())
-                .put("term", status.term())
-                .put("leader", leader == null ? null : leader.value())
-                .put("commitIndex", status.commitIndex())
+                .put("term", 0)
+                .putNull("leader")
+                .put("commitIndex", status.lastApplied())
                 .put("lastApplied", status.lastApplied())
-                .put("lastLogIndex", status.lastLogIndex())
-                .put("snapshotIndex", status.snapshotIndex())
+                .put("lastLogIndex", status.lastApplied())
+                .put("snapshotIndex", 0)
                 .put("revision", state.revision())
                 .put("version", version.text())
-                .put("featureLevel", status.committedMembership().featureLevel())
+                .put("featureLevel", status.featureLevel())
                 .put("schema", schema.fingerprint())
                 .put("restartPending", oldValues.find(name -> true).size())
                 .put("caughtUp", status.caughtUp())
-                .put("reachableVoters", status.reachableVoters())
+                .put("reachableVoters", 0)
                 .put("stopping", status.stopping())
-                .put("degraded", status.degraded())
-                .put("wayOut", wayOut(status))
-                .put("place", status.place().name())
+                .putNull("degraded")
+                .putNull("wayOut")
+                .put("place", MembershipStatus.BLANK.name())
                 .put("waitingFor", status.waitingFor());
         parts.rejections().stream().map(RejectedValues::description).forEach(view.putArray("stale")::add);
         if (settings.startupValues() != null) {
@@ -116,22 +120,43 @@ public final class StatusReads {
         ObjectNode application = view.putObject("application").put("name", settings.application()).put("color",
                 settings.color());
         settings.profiles().forEach(application.putArray("profiles")::add);
-        view.set("membership", membership(status.membership(), status.membershipIndex()));
-        view.set("committedMembership", membership(status.committedMembership(), status.committedMembershipIndex()));
-        view.put("changingMembership", status.changing());
-        view.putObject("disk").put("logBytes", status.logBytes()).put("logBytesMax", RaftSettings.DEFAULTS.logBytesMax())
+        view.set("membership", membership(Membership.BLANK, 0));
+        view.set("committedMembership", membership(Membership.BLANK, 0));
+        view.put("changingMembership", false);
+        view.putObject("disk").put("logBytes", 0).put("logBytesMax", RaftSettings.DEFAULTS.logBytesMax())
                 .put("stateBytes", state.sizeBytes()).put("stateBytesMax", stateBytesMax).put("freeBytes", freeBytes);
         view.set("secrets", secrets());
-        if (status.isFollower()) {
-            view.put("ageMillis", node.ageMillis());
+        if (status instanceof FollowerStatus follower) {
+            view.put("ageMillis", follower.ageMillis());
         }
         Frame.Report followers = node.followers().total();
         view.putObject("followers").put("count", followers.followers())
                 .put("lowestRevision", followers.followers() == 0 ? null : followers.lowestRevision())
                 .put("restartPending", node.followers().outdated().instances());
-        view.put("peersInPlainText", status.inPlainText().size());
-        view.set("peers", peers(status));
+        view.put("peersInPlainText", 0).putArray("peers");
+        if (status instanceof MemberStatus member) {
+            fillIn(view, member);
+        }
         return view;
+    }
+
+    private static void fillIn(ObjectNode view, MemberStatus status) {
+        NodeId leader = status.leader();
+        view.put("term", status.term())
+                .put("leader", leader == null ? null : leader.value())
+                .put("commitIndex", status.commitIndex())
+                .put("lastLogIndex", status.lastLogIndex())
+                .put("snapshotIndex", status.snapshotIndex())
+                .put("reachableVoters", status.reachableVoters())
+                .put("degraded", status.degraded())
+                .put("wayOut", wayOut(status))
+                .put("place", status.membershipStatus().name())
+                .put("changingMembership", status.changing())
+                .put("peersInPlainText", status.inPlainText().size());
+        view.set("membership", membership(status.membership(), status.membershipIndex()));
+        view.set("committedMembership", membership(status.committedMembership(), status.committedMembershipIndex()));
+        view.withObjectProperty("disk").put("logBytes", status.logBytes());
+        view.set("peers", peers(status));
     }
 
     private ObjectNode secrets() {
@@ -143,9 +168,9 @@ public final class StatusReads {
     }
 
     /** What an operator can do if this node does not participate or serve requests; null if it does both. */
-    static @Nullable String wayOut(NodeStatus status) {
+    static @Nullable String wayOut(MemberStatus status) {
         Degradation degradation = status.degradation();
-        return degradation == null ? wayBack(status.place()) : switch (degradation.cause()) {
+        return degradation == null ? wayBack(status.membershipStatus()) : switch (degradation.cause()) {
             case SILENT_DISK ->
                 "check the disk: it is overloaded or about to fail. When it responds again, this node participates again";
             case OTHER_STATE ->
@@ -158,8 +183,8 @@ public final class StatusReads {
         };
     }
 
-    private static @Nullable String wayBack(NodeStatus.Place place) {
-        return switch (place) {
+    private static @Nullable String wayBack(MembershipStatus membership) {
+        return switch (membership) {
             case BLANK, VOTER, LEARNER -> null;
             case REMOVED -> "this node was removed from the cluster. Stop it, or add it again with POST /members";
             case REPLACED ->
@@ -185,10 +210,10 @@ public final class StatusReads {
         return list;
     }
 
-    static ArrayNode peers(NodeStatus status) {
+    static ArrayNode peers(MemberStatus status) {
         ArrayNode list = Json.object().arrayNode();
-        for (Map.Entry<NodeId, NodeStatus.Peer> entry : status.peers().entrySet()) {
-            NodeStatus.Peer peer = entry.getValue();
+        for (Map.Entry<NodeId, PeerStatus> entry : status.peers().entrySet()) {
+            PeerStatus peer = entry.getValue();
             ReplicaId replica = peer.replica();
             ObjectNode view = list.addObject().put("id", entry.getKey().value())
                     .put("storageId", replica == null ? null : replica.storage().toString())

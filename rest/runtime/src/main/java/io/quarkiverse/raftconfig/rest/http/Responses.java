@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.smallrye.mutiny.Uni;
@@ -62,7 +63,7 @@ public final class Responses {
 
     public Response withHeaders(ResponseBuilder response) {
         NodeStatus status = node.status();
-        NodeId leader = status.leader();
+        NodeId leader = status instanceof MemberStatus member ? member.leader() : null;
         return response
                 .header("Raft-Config-Revision", node.state().revision())
                 .header("Raft-Config-Node", status.identity().nodeId().value())

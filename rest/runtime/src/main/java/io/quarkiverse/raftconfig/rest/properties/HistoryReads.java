@@ -18,7 +18,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
@@ -161,7 +161,6 @@ public final class HistoryReads {
             Function<Entry, ObjectNode> each) {
         view.put("revision", state.revision()).put("oldestRevision", state.oldestRevision());
         ArrayNode list = view.putArray("revisions");
-        Cluster cluster = node.cluster();
         long bytes = 0;
         for (Entry entry : newestFirst.limit(limit + 1).toList()) {
             if (list.size() == limit || bytes > Views.PAGE_BYTES) {
@@ -171,7 +170,7 @@ public final class HistoryReads {
             }
             list.add(each.apply(entry));
             // Not a field of the revision, which is the same on all nodes.
-            if (cluster != null && cluster.wasTried(entry.revision)) {
+            if (node instanceof MemberNode member && member.wasTried(entry.revision)) {
                 view.withArray("tried").add(entry.revision.revision());
             }
             bytes += entry.proposal == null ? 0 : entry.proposal.names().stream().mapToLong(String::length).sum();

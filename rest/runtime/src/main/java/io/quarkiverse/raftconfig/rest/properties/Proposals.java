@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -95,8 +95,7 @@ public final class Proposals {
     }
 
     private ObjectNode withFailedTrial(ObjectNode view, long proposal) {
-        Cluster cluster = node.cluster();
-        ConductedTrial.Failure failed = cluster == null ? null : cluster.failedTrial(proposal);
+        ConductedTrial.Failure failed = node instanceof MemberNode member ? member.failedTrial(proposal) : null;
         if (failed != null) {
             view.putObject("failedTrial").put("at", failed.at().toString()).put("reason", failed.reason());
         }

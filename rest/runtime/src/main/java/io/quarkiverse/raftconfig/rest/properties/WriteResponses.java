@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -71,7 +71,8 @@ public final class WriteResponses {
         this.validator = client.validator();
         this.names = validator.names();
         this.shadows = usages.shadows();
-        this.effects = new EffectViews(usages, validator.values(), build, node::caveats);
+        this.effects = new EffectViews(usages, validator.values(), build,
+                () -> node instanceof MemberNode member ? member.caveats() : Collections.emptySortedMap());
         this.hidden = new HiddenValues(node, names);
         this.build = build;
     }
@@ -205,8 +206,8 @@ public final class WriteResponses {
     /** Adds the members, and the followers if there are any. Waits for both at the same time. */
     private Uni<ObjectNode> withAll(ObjectNode view, long revision, WriteRequest request) {
         CompletionStage<Reply.Awaited> followers = node.awaitOnFollowers(revision, request.timeLeft().toMillis());
-        Cluster cluster = node.cluster();
-        return (cluster == null ? withThisFollower(view, revision, request) : withMembers(view, revision, request, cluster))
+        return (node instanceof MemberNode member ? withMembers(view, revision, request, member)
+                : withThisFollower(view, revision, request))
                 .flatMap(it -> Responses.onWorker(() -> followers))
                 .map(it -> {
                     if (it.followers() > 0) {
@@ -220,13 +221,13 @@ public final class WriteResponses {
     }
 
     /** If the members can't be asked, the response lists them as not yet done, because the write itself has succeeded. */
-    private Uni<ObjectNode> withMembers(ObjectNode view, long revision, WriteRequest request, Cluster cluster) {
-        return Responses.onWorker(() -> cluster.awaitOnMembers(revision, request.timeLeft().toMillis()))
+    private Uni<ObjectNode> withMembers(ObjectNode view, long revision, WriteRequest request, MemberNode self) {
+        return Responses.onWorker(() -> self.awaitOnMembers(revision, request.timeLeft().toMillis()))
                 .onFailure(RequestFailedException.class).recoverWithItem(Collections::emptySortedMap)
                 .map(answers -> {
                     ArrayNode appliedOn = view.putArray("appliedOn");
                     ArrayNode notYetOn = view.putArray("notYetOn");
-                    node.status().membership().replicas().stream().map(ReplicaId::node).distinct().forEach(member -> {
+                    self.status().membership().replicas().stream().map(ReplicaId::node).distinct().forEach(member -> {
                         List<RejectedValues> rejected = answers.get(member);
                         (rejected != null && rejected.isEmpty() ? appliedOn : notYetOn).add(member.value());
                     });

@@ -4,7 +4,7 @@ import java.util.Set;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.rest.ApiResource;
@@ -69,9 +69,8 @@ public class RestRecorder {
 
     /** Lets other nodes ask for what only the application on this node knows. */
     public void answerPeers() {
-        Cluster cluster = RaftConfigHolder.isRunning() ? Arc.container().instance(Node.class).get().cluster() : null;
-        if (cluster != null) {
-            cluster.answerPeers(question -> Uni.createFrom()
+        if (RaftConfigHolder.isRunning() && Arc.container().instance(Node.class).get() instanceof MemberNode member) {
+            member.answerPeers(question -> Uni.createFrom()
                     .deferred(() -> Arc.container().instance(ApiResource.class).get().answer(question))
                     .runSubscriptionOn(Infrastructure.getDefaultWorkerPool()).subscribeAsCompletionStage());
         }

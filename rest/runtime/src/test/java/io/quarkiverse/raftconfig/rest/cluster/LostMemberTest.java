@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.cluster.ports.Identity;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.PeerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -58,7 +59,8 @@ class LostMemberTest {
             connected.put(B, learner);
 
             // when its members are listed
-            NodeStatus status = new NodeStatus(new Identity(A, LEADER.storage(), null), Role.LEADER, 1, A, 100, 100, 100, 0, 0,
+            MemberStatus status = new MemberStatus(new Identity(A, LEADER.storage(), null), Role.LEADER, 1, A, 100, 100, 100, 0,
+                    0,
                     0,
                     members, 5, members, 5, false, new TreeMap<>(), connected, new TreeSet<>(), new TreeMap<>(), held, true,
                     true, false, null, null);
@@ -71,7 +73,7 @@ class LostMemberTest {
                 assertThat(member.get("matchIndex").longValue()).isEqualTo(expected);
                 assertThat(member.get("connected").booleanValue()).isEqualTo(expected != 90);
             }
-            assertThat(status.peers().get(B)).extracting(NodeStatus.Peer::matchIndex).isEqualTo(10L);
+            assertThat(status.peers().get(B)).extracting(PeerStatus::matchIndex).isEqualTo(10L);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.cluster.node.call;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -12,6 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
@@ -19,14 +20,16 @@ import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 
 /**
@@ -47,6 +50,11 @@ public final class NodeCalls {
 
     public Node node() {
         return node;
+    }
+
+    /** What this node gets, if it follows with a token for one application; otherwise null. */
+    public @Nullable Scope scope() {
+        return node instanceof FollowerNode follower ? follower.scope() : null;
     }
 
     public CallingThread thread() {
@@ -71,10 +79,12 @@ public final class NodeCalls {
                         : node.awaitRevision(options.minRevision(), deadline.leftMillis())));
     }
 
-    /** See {@link Node#readForDryRun}. */
+    /** A linearizable read. On a follower, a member also checks {@code write}: see {@link FollowerNode#readForDryRun}. */
     public CompletableFuture<PublishedState> readingForDryRun(StampedCommand write, Deadline deadline,
             Consumer<Verdicts> verdicts) {
-        return withApiFailure(orRefused(node.readForDryRun(write, deadline.leftMillis(), verdicts)));
+        return withApiFailure(node instanceof FollowerNode follower
+                ? orRefused(follower.readForDryRun(write, deadline.leftMillis(), verdicts))
+                : node.readLinearizable(deadline.leftMillis()));
     }
 
     /**
@@ -86,9 +96,13 @@ public final class NodeCalls {
      */
     public CompletableFuture<Verdicts> askingOthers(Supplier<Inquiry> inquiry, boolean isForFollower,
             boolean isDryRun, Deadline deadline) {
+        if (!(node instanceof MemberNode member)) {
+            // The member that gets the write of this follower asks them.
+            return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
+        }
         CompletableFuture<Verdicts> answer = (isForFollower
-                ? Objects.requireNonNull(node.cluster()).checkForFollower(inquiry, isDryRun, deadline.leftMillis())
-                : node.check(inquiry, isDryRun, deadline.leftMillis())).toCompletableFuture();
+                ? member.checkForFollower(inquiry, isDryRun, deadline.leftMillis())
+                : member.check(inquiry, isDryRun, deadline.leftMillis())).toCompletableFuture();
         return (answer.isDone() ? answer : answer.thenApplyAsync(Function.identity(), thread.others())).thenApply(verdicts -> {
             if (!verdicts.violations().isEmpty()) {
                 throw new Refused(verdicts.violations());
@@ -107,7 +121,9 @@ public final class NodeCalls {
         if (deadline.isOver()) {
             return CompletableFuture.failedFuture(new NoLeader("the timeout expired before the write was sent to a leader"));
         }
-        return withApiFailure(orRefused(node.propose(command, deadline.leftMillis(), verdicts)));
+        return withApiFailure(orRefused(node instanceof FollowerNode follower
+                ? follower.propose(command, deadline.leftMillis(), verdicts)
+                : node.propose(command, deadline.leftMillis())));
     }
 
     /** A member may reject the write of a follower. */
@@ -149,15 +165,15 @@ public final class NodeCalls {
      * @return empty if all members can read it; otherwise the reason why not
      */
     public CompletableFuture<String> raisingFeatureLevel(int level, Deadline deadline) {
-        Cluster cluster = node.cluster();
-        if (node.status().committedMembership().featureLevel() >= level) {
+        if (node.status().reads(level)) {
             return CompletableFuture.completedFuture("");
-        } else if (cluster == null) {
+        }
+        if (!(node instanceof MemberNode member)) {
             return CompletableFuture.completedFuture(
                     "this node is a follower, which can't raise the feature level. Send the write to a member");
         }
         long leftMillis = deadline.leftMillis();
-        return cluster.askLeader(new PeerRequest.RaiseFeatureLevel(leftMillis, level))
+        return member.askLeader(new PeerRequest.RaiseFeatureLevel(leftMillis, level))
                 .toCompletableFuture()
                 .thenApply(done -> "")
                 .exceptionallyCompose(failure -> {

@@ -1,11 +1,9 @@
 package io.quarkiverse.raftconfig.cluster.node.feed;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +14,6 @@ import io.quarkiverse.raftconfig.cluster.ask.Applications;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
@@ -32,7 +29,6 @@ import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.follow.Serving;
 import io.quarkiverse.raftconfig.cluster.follow.Timing;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
-import io.quarkiverse.raftconfig.cluster.node.Cluster;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
 import io.quarkiverse.raftconfig.cluster.node.host.Deadlines;
@@ -41,11 +37,11 @@ import io.quarkiverse.raftconfig.cluster.node.host.StateWaits;
 import io.quarkiverse.raftconfig.cluster.node.trial.ParticipantHost;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
+import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.Identity;
 import io.quarkiverse.raftconfig.cluster.ports.Lanes;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
@@ -60,15 +56,13 @@ import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
-import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.raft.StorageId;
 import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 
 /**
  * The node of an application that follows a cluster: it has the state, and no part in the algorithm. Writes and linearizable
- * reads go to a member. What only members can do is rejected.
+ * reads go to a member, which also asks the other applications about a write.
  */
 public final class FollowerNode implements Node {
 
@@ -283,19 +277,13 @@ public final class FollowerNode implements Node {
         });
     }
 
-    @Override
+    /** Reports to the members whether the application needs a restart, and which beans have failed. */
     public void reportCondition(Instances condition) {
         loop.execute(() -> {
             if (following != null) {
                 following.reportCondition(condition);
             }
         });
-    }
-
-    /** Members ask the other applications when they get the write. */
-    @Override
-    public CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
-        return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
     }
 
     private void show(FeedStatus now) {
@@ -326,7 +314,7 @@ public final class FollowerNode implements Node {
         return loop.nowMillis() - status.confirmedAtMillis() <= Timing.AGE_MILLIS_MAX;
     }
 
-    @Override
+    /** As {@link FollowerStatus#ageMillis}. */
     public long ageMillis() {
         FeedStatus now = feedStatus;
         return Math.max(0, loop.nowMillis() - (now == null ? startedAtMillis : now.confirmedAtMillis()));
@@ -381,7 +369,7 @@ public final class FollowerNode implements Node {
         });
     }
 
-    @Override
+    /** @param verdicts gets those of the applications that the member has asked */
     public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<Verdicts> verdicts) {
         FeedStatus now = feedStatus;
         if (!(command instanceof StampedCommand write)) {
@@ -403,7 +391,12 @@ public final class FollowerNode implements Node {
         });
     }
 
-    @Override
+    /**
+     * As {@link #readLinearizable}, for a dry run of {@code write}. Members accept only some writes of a follower, so this also
+     * fails as {@link #propose} would: of kind {@code CONFLICT}.
+     *
+     * @param verdicts gets those of the applications that the member has asked
+     */
     public CompletionStage<PublishedState> readForDryRun(StampedCommand write, long timeoutMillis,
             Consumer<Verdicts> verdicts) {
         // Members accept only writes that can be repeated.
@@ -432,14 +425,14 @@ public final class FollowerNode implements Node {
                 });
     }
 
-    @Override
+    /** What this node gets, if it follows with a token for one application; otherwise null. */
     public @Nullable Scope scope() {
         return scope;
     }
 
     @Override
-    public @Nullable Cluster cluster() {
-        return null;
+    public boolean isFollower() {
+        return true;
     }
 
     private static <T> CompletionStage<T> failed(RequestFailure kind, String reason) {
@@ -458,18 +451,8 @@ public final class FollowerNode implements Node {
     }
 
     @Override
-    public boolean knowsLogTime() {
-        return false;
-    }
-
-    @Override
     public long wallClockMillis() {
         return loop.wallClockMillis();
-    }
-
-    @Override
-    public int stops() {
-        return 0;
     }
 
     @Override
@@ -483,16 +466,13 @@ public final class FollowerNode implements Node {
     }
 
     @Override
-    public NodeStatus status() {
+    public FollowerStatus status() {
         FeedStatus now = feedStatus;
         PublishedState state = state();
         ClusterId cluster = now == null ? null : now.cluster();
         Identity identity = new Identity(unaffiliated.nodeId(), unaffiliated.storageId(), cluster);
-        long applied = state.lastApplied();
-        return new NodeStatus(identity, Role.OBSERVER, 0, null, applied, applied, applied, 0, state.revision(), 0,
-                Membership.BLANK, 0, Membership.BLANK, 0, false, Collections.emptySortedMap(), Collections.emptySortedMap(),
-                Collections.emptySortedSet(), Collections.emptySortedMap(), Collections.emptySortedMap(), now != null,
-                now != null && isCurrent(now), stopping, null,
+        return new FollowerStatus(identity, state.lastApplied(), state.revision(), now != null, now != null && isCurrent(now),
+                ageMillis(), isRejected(), stopping,
                 now != null ? null : "a node that it can follow" + sources.problem());
     }
 

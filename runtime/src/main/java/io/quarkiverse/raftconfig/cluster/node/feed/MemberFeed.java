@@ -22,8 +22,8 @@ import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -105,7 +105,7 @@ public final class MemberFeed {
 
     private void publish() {
         long now = loop.nowMillis();
-        NodeStatus status = node.status();
+        MemberStatus status = node.status();
         ClusterId cluster = status.identity().clusterId();
         if (status.caughtUp() && status.leader() != null && status.degraded() == null) {
             confirmedAtMillis = now;

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -58,7 +58,7 @@ final class LastSeen extends NodePart {
             }
         }
         reported.retainAll(connected.values());
-        for (ReplicaId member : NodeStatus.lostMembers(membership, connected)) {
+        for (ReplicaId member : MemberStatus.lostMembers(membership, connected)) {
             ReplicaId successor = connected.get(member.node());
             // A node that has just started may not know yet that it was replaced. With the setting, a leader replaces it.
             if (replaceLostAfterMillis == 0 && successor != null && unseenMillis(member) >= LOST_MILLIS

@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
 import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -28,14 +28,14 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * deadline. Lives on the loop.
  */
 public final class NodeRequests extends NodePart {
-    private final Supplier<NodeStatus> status;
+    private final Supplier<MemberStatus> status;
     private final LeaderService service;
     private final LeaderCalls calls;
     private final Reads reads;
     private final MemberQuestions members;
 
     /** @param status of this node, as any thread sees it */
-    public NodeRequests(HostParts parts, NodeMembership membership, Supplier<NodeStatus> status) {
+    public NodeRequests(HostParts parts, NodeMembership membership, Supplier<MemberStatus> status) {
         super(parts);
         this.status = status;
         this.service = new LeaderService(parts, membership);

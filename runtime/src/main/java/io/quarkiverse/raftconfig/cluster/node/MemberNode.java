@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.ask.Applications;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
-import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
@@ -23,24 +25,56 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Position;
 
 /**
- * The cluster, as a member sees it. Its methods can be called from any thread and never block; stages complete on the loop, and
- * fail with {@link RequestFailedException}.
+ * A node that is a member of the cluster, or is to become one: it has the log, and knows the other members and the running
+ * applications. Stages fail with {@link RequestFailedException}.
  */
-public interface Cluster {
+public interface MemberNode extends Node {
+    @Override
+    default boolean isFollower() {
+        return false;
+    }
+
+    @Override
+    MemberStatus status();
+
+    /** Whether {@link #logMillis} is that of the cluster. After its start, a member first has to learn it from others. */
+    boolean knowsLogTime();
+
+    /**
+     * How often this node has continued the log's time as the first one after a stop of all nodes. The time in between is
+     * missing in {@link #logMillis}.
+     */
+    int stops();
+
     /**
      * Changes the cluster, through the leader.
      *
-     * @return completes when {@link Node#status} of this node shows the change, or at the timeout if only the leader knows that
+     * @return completes when {@link #status} of this node shows the change, or at the timeout if only the leader knows that
      *         it is made. Fails with the kind {@code OUTCOME_UNKNOWN} if the change was begun and may still be completed, and
      *         with any other if certainly nothing has changed
      */
     <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request);
 
-    /** As {@link Node#check}, for a follower: asks the application on this node too, and shows less of the reasons. */
+    /**
+     * Asks each other application whether it can use new values: one running instance of each build. Takes no time if there is
+     * none.
+     *
+     * @param inquiry only called if there may be such an application
+     * @return completes within {@code timeoutMillis}; never fails
+     */
+    CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
+
+    /** As {@link #check}, for a follower: asks the application on this node too, and shows less of the reasons. */
     CompletionStage<Verdicts> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
 
     /** The applications on all members and followers. */
     Applications applications();
+
+    /** By build, what its running instances have announced. */
+    SortedMap<Build, Caveats> caveats();
+
+    /** Whether another application, or another version of this one, is known to run. */
+    boolean knowsOtherBuilds();
 
     /** Lets instances on all nodes try values before they are written. This member conducts the trial. */
     ConductedTrial conduct(ConductedTrial.Values values);
@@ -70,8 +104,8 @@ public interface Cluster {
      */
     void answerPeers(Function<PeerRequest.ToApplication, CompletionStage<Bytes>> application);
 
-    /** {@link Node#status}, with every membership that was committed before this call; fails as a linearizable read. */
-    CompletionStage<NodeStatus> confirmedStatus(long timeoutMillis);
+    /** {@link #status}, with every membership that was committed before this call; fails as a linearizable read. */
+    CompletionStage<MemberStatus> confirmedStatus(long timeoutMillis);
 
     /**
      * Waits until {@code revision} is visible on all members that are connected, and their applications have the new values.
@@ -84,7 +118,7 @@ public interface Cluster {
      * Delays the stop of this node while the cluster would lose its majority by it, because other voters are not connected. If
      * all connected members are stopping, none of them waits.
      *
-     * @return completes when {@link Node#stop} may be called, at the latest after this time. Never fails
+     * @return completes when {@link #stop} may be called, at the latest after this time. Never fails
      */
     CompletionStage<Void> delayStop(long timeoutMillis);
 
