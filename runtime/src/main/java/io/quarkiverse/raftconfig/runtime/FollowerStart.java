@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.disk.FollowerDirectory;
 import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
-import io.quarkiverse.raftconfig.cluster.node.Cleanups;
+import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
@@ -37,18 +37,18 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 /** Starts a node that follows others ({@code follow}). It needs no data directory, and keeps its state if it has one. */
 record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxLoop loop) {
     /**
-     * @param cleanups gets what must be closed if the start fails
+     * @param cleanup gets what must be closed if the start fails
      * @throws ConfigurationException if a setting, or what it names, can't be used
      */
-    static StartedNode<FollowerNode> begin(Settings settings, NameRules names, NodeId self, Cleanups cleanups) {
+    static StartedNode<FollowerNode> begin(Settings settings, NameRules names, NodeId self, FailedStartCleanup cleanup) {
         try {
             Path path = settings.dataDir();
             FollowerDirectory directory = path == null ? null : FollowerDirectory.open(path);
-            cleanups.add(() -> release(self, directory));
+            cleanup.add(() -> release(self, directory));
             VertxLoop loop = new VertxLoop(VertxLoop.THREAD_NAME, settings.timeLimits());
-            cleanups.add(loop::close);
+            cleanup.add(loop::close);
             NodeThreads threads = new NodeThreads();
-            cleanups.add(threads.lanes().close());
+            cleanup.add(threads.lanes().close());
             return new FollowerStart(settings, self, threads, loop).begin(names, directory);
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             throw e instanceof ConfigurationException invalid ? invalid

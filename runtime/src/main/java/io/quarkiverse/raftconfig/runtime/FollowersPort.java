@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.Cleanups;
+import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
@@ -63,9 +63,9 @@ record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Writer> wr
             return new FollowersPort(loop, feed, writer);
         } catch (RuntimeException | IOException | GeneralSecurityException e) {
             RuntimeException refused = NodeStart.refused(RequestFailedException.unwrapped(e), "followers.port");
-            Cleanups cleanups = new Cleanups();
-            cleanups.add(loop::close);
-            cleanups.runAfter(refused);
+            FailedStartCleanup cleanup = new FailedStartCleanup();
+            cleanup.add(loop::close);
+            cleanup.runAfter(refused);
             throw refused;
         }
     }

@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.disk.LastStart;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbLibrary;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
-import io.quarkiverse.raftconfig.cluster.node.Cleanups;
+import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.PeersNotAllowedException;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
@@ -78,7 +78,7 @@ final class NodeStart {
     private final NameRules names;
     private Settings settings;
     private boolean isBlank;
-    private final Cleanups cleanups = new Cleanups();
+    private final FailedStartCleanup cleanup = new FailedStartCleanup();
 
     private NodeStart(Settings settings, NameRules names) {
         this.settings = settings;
@@ -97,7 +97,7 @@ final class NodeStart {
         try {
             return settings.isFollower() ? start.startFollower() : start.startMember();
         } catch (RuntimeException | Error e) {
-            start.cleanups.runAfter(e);
+            start.cleanup.runAfter(e);
             throw e;
         }
     }
@@ -107,7 +107,7 @@ final class NodeStart {
             throw wrong("follow", MapDbLibrary.HOW_TO_ADD + ", or set " + key("follow") + " to follow a store.");
         }
         DataDirectory directory = DataDirectory.of(settings.dataDir());
-        cleanups.add(directory::release);
+        cleanup.add(directory::release);
         StartedNode<RaftNode> started;
         try {
             started = begin(directory);
@@ -133,10 +133,10 @@ final class NodeStart {
 
     private EmbeddedNode startFollower() {
         NodeId name = settings.nodeId() != null ? settings.nodeId() : defaultName();
-        StartedNode<FollowerNode> started = FollowerStart.begin(settings, names, name, cleanups);
+        StartedNode<FollowerNode> started = FollowerStart.begin(settings, names, name, cleanup);
         FollowerNode follower = started.node();
         EmbeddedNode node = started.embedded();
-        cleanups.replaceAllBy(node::close);
+        cleanup.replaceAllBy(node::close);
         if (settings.mapping().startup().mode() == Mode.BEST_EFFORT) {
             awaitValuesIfAny(node, follower);
         } else {
@@ -175,17 +175,17 @@ final class NodeStart {
 
     private StartedNode<RaftNode> begin(DataDirectory directory) {
         NodeThreads threads = new NodeThreads();
-        cleanups.add(threads.lanes().close());
+        cleanup.add(threads.lanes().close());
         EarlyCredentials early = new EarlyCredentials(settings.tls(), settings.nodeId());
         // Its classes load on another thread while the store opens.
         TimeLimits limits = settings.timeLimits();
         CompletableFuture<VertxLoop> earlyLoop = CompletableFuture
                 .supplyAsync(() -> new VertxLoop(VertxLoop.THREAD_NAME, limits), EarlyCredentials::start);
-        cleanups.add(() -> {
+        cleanup.add(() -> {
             var unused = earlyLoop.thenAccept(VertxLoop::close);
         });
         RaftStore store = openStore(directory, threads);
-        cleanups.add(store::close);
+        cleanup.add(store::close);
         check(store.identity());
         NodeId name = store.identity().nodeId();
         if (staysAlone(name)) {
@@ -212,7 +212,7 @@ final class NodeStart {
         Encryption encryption = new Encryption(name.value(), keyring, names, () -> shown(keys, raft.status()));
         EmbeddedNode node = new EmbeddedNode(settings, directory::release, loop, threads, raft, encryption, times,
                 certificates);
-        cleanups.replaceAllBy(node::close);
+        cleanup.replaceAllBy(node::close);
         if (certificates != null) {
             new CertificateUpkeep(name.value(), certificates, loop, threads.lanes().files(), transport::certificatesChanged)
                     .begin();

@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -35,6 +33,8 @@ import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.log.Logged;

@@ -124,7 +124,8 @@ class OutageTest {
         assertThat(Checks.started(follower)).isEqualTo(Checks.UP);
         await().atMost(ONE_MINUTE).until(() -> Checks.ready(follower).equals(Checks.UP));
         assertThat(Checks.store(follower)).startsWith("waiting for a node that it can follow");
-        assertThat(((FollowerNode) follower.node()).ageMillis()).isBetween(Timing.START_MILLIS, follower.node().nowMillis() - beforeMillis);
+        assertThat(((FollowerNode) follower.node()).ageMillis()).isBetween(Timing.START_MILLIS,
+                follower.node().nowMillis() - beforeMillis);
 
         // and it gets the values when there is a member
         members.start("a", serving());

@@ -72,10 +72,10 @@ final class NodeLifecycle {
     private final FoundingHost founding;
     final NodeRequests requests;
     private final DiskWatch diskWatch;
-    private final LeaderWatch leaderWatch;
-    private final Confirmation confirmation;
+    private final LeaderChangeNotifier leaderChanges;
+    private final ReadBarrier readBarrier;
     final StartProgress progress;
-    private final StatusBoard board;
+    private final StatusPublisher statusPublisher;
     final StopDelay stopDelay;
 
     private Identity identity;
@@ -114,11 +114,11 @@ final class NodeLifecycle {
         this.inbox = new Inbox(loop, requests::flush);
         this.diskWatch = new DiskWatch(parts, this::diskChanged);
         // In a later turn, after the first entry of a new leader is sent: it may have to append many waiting writes.
-        this.leaderWatch = new LeaderWatch(parts, notifier, () -> loop.execute(requests::leaderChanged));
-        this.confirmation = new Confirmation(parts, requests, diskWatch, this::stepped);
-        this.progress = new StartProgress(host.core().lastLog(), affiliation, confirmation);
+        this.leaderChanges = new LeaderChangeNotifier(parts, notifier, () -> loop.execute(requests::leaderChanged));
+        this.readBarrier = new ReadBarrier(parts, requests, diskWatch, this::stepped);
+        this.progress = new StartProgress(host.core().lastLog(), affiliation, readBarrier);
         host.begin(applier, snapshots, this::coreStepped);
-        this.board = new StatusBoard(parts, snapshots, membership, founding, diskWatch, progress, identity);
+        this.statusPublisher = new StatusPublisher(parts, snapshots, membership, founding, diskWatch, progress, identity);
         this.stopDelay = new StopDelay(parts, this::status);
     }
 
@@ -143,7 +143,7 @@ final class NodeLifecycle {
 
     /** From any thread. */
     MemberStatus status() {
-        return board.status();
+        return statusPublisher.status();
     }
 
     CompletionStage<Position> takeSnapshot(long deadlineMillis) {
@@ -153,7 +153,7 @@ final class NodeLifecycle {
 
     void begin() {
         membership.begin();
-        PeerTransport.Listener peers = new PeerEvents(parts, inbox, founding, snapshots, requests, stopDelay,
+        PeerTransport.Listener peers = new PeerEventDispatcher(parts, inbox, founding, snapshots, requests, stopDelay,
                 this::peersChanged, this::writeStatus);
         availability.whenDone(
                 transport.start(new PeerTransport.Local(self, identity.clusterId(), awaitsOthers(), FeatureLevel.NEWEST),
@@ -212,7 +212,7 @@ final class NodeLifecycle {
         progress.fail(new IllegalStateException(reason));
         if (!availability.isStopping()) {
             // Else the thread that notifies the listeners may have ended.
-            leaderWatch.notifyOfChange();
+            leaderChanges.notifyOfChange();
         }
         writeStatus();
     }
@@ -264,9 +264,9 @@ final class NodeLifecycle {
     }
 
     private void stepped() {
-        leaderWatch.notifyOfChange();
+        leaderChanges.notifyOfChange();
         suspendIfStateIsWrong();
-        confirmation.confirmIfDue();
+        readBarrier.confirmIfDue();
         boolean isRemoved = host.isRemoved();
         if (isRemoved && !wasRemoved) {
             requests.removed();
@@ -310,7 +310,7 @@ final class NodeLifecycle {
     }
 
     private void diskChanged() {
-        confirmation.confirmIfDue();
+        readBarrier.confirmIfDue();
         writeStatus();
     }
 
@@ -323,6 +323,6 @@ final class NodeLifecycle {
     }
 
     private void writeStatus() {
-        board.write(identity);
+        statusPublisher.write(identity);
     }
 }

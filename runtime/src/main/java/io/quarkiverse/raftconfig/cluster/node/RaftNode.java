@@ -125,11 +125,11 @@ public final class RaftNode implements MemberNode {
         try {
             node = new RaftNode(settings, ports, random);
         } catch (RuntimeException e) {
-            Cleanups cleanups = new Cleanups();
-            cleanups.add(ports.lanes().close());
-            cleanups.add(ports.store()::close);
-            cleanups.add(() -> ports.loop().execute(ports.transport()::stop));
-            cleanups.runAfter(e);
+            FailedStartCleanup cleanup = new FailedStartCleanup();
+            cleanup.add(ports.lanes().close());
+            cleanup.add(ports.store()::close);
+            cleanup.add(() -> ports.loop().execute(ports.transport()::stop));
+            cleanup.runAfter(e);
             throw e;
         }
         node.loop.execute(node.lifecycle::begin);

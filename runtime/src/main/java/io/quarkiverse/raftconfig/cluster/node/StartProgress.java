@@ -13,13 +13,13 @@ final class StartProgress {
     private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
     private final Position lastLogAtStart;
     private final ClusterAffiliation affiliation;
-    private final Confirmation confirmation;
+    private final ReadBarrier readBarrier;
     private boolean open;
 
-    StartProgress(Position lastLogAtStart, ClusterAffiliation affiliation, Confirmation confirmation) {
+    StartProgress(Position lastLogAtStart, ClusterAffiliation affiliation, ReadBarrier readBarrier) {
         this.lastLogAtStart = lastLogAtStart;
         this.affiliation = affiliation;
-        this.confirmation = confirmation;
+        this.readBarrier = readBarrier;
     }
 
     CompletionStage<Void> firstState() {
@@ -51,7 +51,7 @@ final class StartProgress {
      * too, or was replaced by a later leader (§5.3).
      */
     boolean isCaughtUp(Position lastApplied, RaftCore core) {
-        return confirmation.isThere() && lastApplied.term() == core.term() && lastApplied.isAtLeastAsUpToDateAs(lastLogAtStart);
+        return readBarrier.isPassed() && lastApplied.term() == core.term() && lastApplied.isAtLeastAsUpToDateAs(lastLogAtStart);
     }
 
     /** To be called with every step. */

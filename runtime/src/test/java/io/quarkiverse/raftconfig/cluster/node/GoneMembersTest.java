@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.cluster.node;
 
-import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 

@@ -13,13 +13,13 @@ import io.quarkiverse.raftconfig.raft.RaftCore;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /** Logs changes of the leader, and notifies the rest of the node and its listeners. Lives on the loop. */
-final class LeaderWatch extends NodePart {
+final class LeaderChangeNotifier extends NodePart {
     private final Notifier notifier;
     private final Runnable onChange;
     private @Nullable NodeId lastLeader;
     private long lastLeaderTerm;
 
-    LeaderWatch(HostParts parts, Notifier notifier, Runnable onChange) {
+    LeaderChangeNotifier(HostParts parts, Notifier notifier, Runnable onChange) {
         super(parts);
         this.notifier = notifier;
         this.onChange = onChange;

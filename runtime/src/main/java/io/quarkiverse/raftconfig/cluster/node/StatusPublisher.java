@@ -20,8 +20,8 @@ import io.quarkiverse.raftconfig.raft.RaftCore;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.raft.Role;
 
-/** Shows the status of the node to any thread. Written on the loop after each step. */
-final class StatusBoard extends NodePart {
+/** Builds the {@link MemberStatus} on the loop after each step, and publishes it to all other threads. */
+final class StatusPublisher extends NodePart {
     private final NodeSnapshots snapshots;
     private final NodeMembership membership;
     private final FoundingHost founding;
@@ -29,7 +29,8 @@ final class StatusBoard extends NodePart {
     private final StartProgress progress;
     private volatile MemberStatus status;
 
-    StatusBoard(HostParts parts, NodeSnapshots snapshots, NodeMembership membership, FoundingHost founding, DiskWatch diskWatch,
+    StatusPublisher(HostParts parts, NodeSnapshots snapshots, NodeMembership membership, FoundingHost founding,
+            DiskWatch diskWatch,
             StartProgress progress, Identity identity) {
         super(parts);
         this.snapshots = snapshots;

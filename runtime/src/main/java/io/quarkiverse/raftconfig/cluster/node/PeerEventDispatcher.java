@@ -23,12 +23,12 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /**
- * Gives what comes from peers to the part of the node that it is for. Lives on the loop.
+ * Passes the messages, requests and connection events of peers to the part of the node that handles them. Lives on the loop.
  *
  * @param onPeers runs when a peer has connected or gone
  * @param onReason runs when there is another reason why one is not connected
  */
-record PeerEvents(HostParts parts, Inbox inbox, FoundingHost founding, NodeSnapshots snapshots, NodeRequests requests,
+record PeerEventDispatcher(HostParts parts, Inbox inbox, FoundingHost founding, NodeSnapshots snapshots, NodeRequests requests,
         StopDelay stopDelay, Runnable onPeers, Runnable onReason) implements PeerTransport.Listener {
 
     @Override

@@ -6,11 +6,11 @@ import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 
 /**
- * Whether this node shows everything that any node has shown to readers before. After a restart it may not: before, it may have
- * applied entries that were durable only on other nodes. So it makes a linearizable read of its own, after its start and
- * whenever it may have missed something. Lives on the loop.
+ * Keeps a member from reporting that it has caught up while its state may be older than one that a reader has already seen.
+ * That can happen after a restart, because the node may have applied entries that were durable only on other nodes. The barrier
+ * is passed by a linearizable read, which is repeated whenever the node may have missed something. Lives on the loop.
  */
-final class Confirmation extends NodePart {
+final class ReadBarrier extends NodePart {
     private final NodeRequests requests;
     private final DiskWatch diskWatch;
     private final int electionTimeoutMillis;
@@ -22,7 +22,7 @@ final class Confirmation extends NodePart {
     /** Whether something may have been missed since the read in progress began: then it confirms nothing. */
     private boolean late;
 
-    Confirmation(HostParts parts, NodeRequests requests, DiskWatch diskWatch, Runnable onConfirmed) {
+    ReadBarrier(HostParts parts, NodeRequests requests, DiskWatch diskWatch, Runnable onConfirmed) {
         super(parts);
         this.requests = requests;
         this.diskWatch = diskWatch;
@@ -30,7 +30,7 @@ final class Confirmation extends NodePart {
         this.onConfirmed = onConfirmed;
     }
 
-    boolean isThere() {
+    boolean isPassed() {
         return confirmed;
     }
 

@@ -8,24 +8,24 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A start that fails closes everything, and keeps its reason. */
-class CleanupsTest {
-    private final Cleanups cleanups = new Cleanups();
+class FailedStartCleanupTest {
+    private final FailedStartCleanup cleanup = new FailedStartCleanup();
     private final List<String> closed = new ArrayList<>();
     private final RuntimeException reason = new IllegalStateException("the port is in use");
 
     @Test
     void aCleanupThatThrowsStopsNoOtherAndHidesNoReason() {
         RuntimeException ofStore = new IllegalStateException("the store can't be closed");
-        cleanups.add(() -> closed.add("directory"));
-        cleanups.add(() -> {
+        cleanup.add(() -> closed.add("directory"));
+        cleanup.add(() -> {
             throw reason;
         });
-        cleanups.add(() -> {
+        cleanup.add(() -> {
             throw ofStore;
         });
-        cleanups.add(() -> closed.add("loop"));
+        cleanup.add(() -> closed.add("loop"));
 
-        cleanups.runAfter(reason);
+        cleanup.runAfter(reason);
 
         assertThat(closed).containsExactly("loop", "directory");
         assertThat(reason.getSuppressed()).containsExactly(ofStore);
@@ -33,10 +33,10 @@ class CleanupsTest {
 
     @Test
     void aNodeClosesItsPartsItself() {
-        cleanups.add(() -> closed.add("store"));
-        cleanups.replaceAllBy(() -> closed.add("node"));
+        cleanup.add(() -> closed.add("store"));
+        cleanup.replaceAllBy(() -> closed.add("node"));
 
-        cleanups.runAfter(reason);
+        cleanup.runAfter(reason);
 
         assertThat(closed).containsExactly("node");
     }
