@@ -8,8 +8,8 @@ import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Failure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import picocli.CommandLine.Command;
@@ -55,27 +55,27 @@ final class ApplyCommand implements Callable<Integer> {
     @Mixin
     ChangeOptions change = new ChangeOptions();
 
-    private final Session session;
+    private final CommandContext context;
 
-    ApplyCommand(Session session) {
-        this.session = session;
+    ApplyCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
         if (reportsDifferences && !change.write.isDryRun) {
-            throw Failure.usage("--exit-code needs --dry-run.");
+            throw CommandFailure.usage("--exit-code needs --dry-run.");
         } else if (!unused.equals("reject") && !unused.equals("accept")) {
-            throw Failure.usage("--unused must be reject or accept.");
+            throw CommandFailure.usage("--unused must be reject or accept.");
         }
         byte[] content;
         try {
             content = Files.readAllBytes(file);
         } catch (IOException e) {
-            throw Failure.ofFile("read", file, e);
+            throw CommandFailure.ofFile("read", file, e);
         }
         GitFile origin = GitFile.of(file);
-        Json response = new ConfirmedWrite(session, session.store(), guards.prefix,
+        Json response = new ConfirmedWrite(context, context.store(), guards.prefix,
                 asDryRun -> request(content, origin, asDryRun), UnaryOperator.identity())
                 .run(change.write.isDryRun, isConfirmed);
         boolean differs = !response.list("changes").isEmpty() || response.has("missingSecrets");
@@ -83,9 +83,9 @@ final class ApplyCommand implements Callable<Integer> {
     }
 
     private Request request(byte[] content, GitFile origin, boolean asDryRun) {
-        Request request = session.request("POST", "import").body(Request.mediaType(file), content).with("format", format)
+        Request request = context.request("POST", "import").body(Request.mediaType(file), content).with("format", format)
                 .with("profile", profile).with("unused", unused.equals("reject") ? unused : null)
                 .with("commit", origin.commit());
-        return change.addTo(guards.addTo(request, origin.path()), asDryRun, session.terminal());
+        return change.addTo(guards.addTo(request, origin.path()), asDryRun, context.terminal());
     }
 }

@@ -1,10 +1,10 @@
 package io.quarkiverse.raftconfig.cli;
 
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Failure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
-import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.ProposalReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,26 +23,26 @@ final class ApproveCommand implements Runnable {
     WriteOptions write = new WriteOptions();
 
     @Mixin
-    JudgeOptions judges = new JudgeOptions();
+    TrialOptions trialOptions = new TrialOptions();
 
-    private final Session session;
+    private final CommandContext context;
 
-    ApproveCommand(Session session) {
-        this.session = session;
+    ApproveCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        Store store = session.store();
+        StoreClient store = context.store();
         String id = String.valueOf(number);
         if (!isConfirmed && !write.isDryRun) {
-            Json proposal = store.send(session.request("GET", "proposals")).json().list("proposals").stream()
+            Json proposal = store.send(context.request("GET", "proposals")).json().list("proposals").stream()
                     .filter(it -> it.text("revision").equals(id)).findFirst()
-                    .orElseThrow(() -> new Failure(ExitCode.NOT_FOUND,
+                    .orElseThrow(() -> new CommandFailure(ExitCode.NOT_FOUND,
                             "There is no proposal " + id + ". raft-config proposals lists those that are open."));
-            session.confirm(ProposalReport.of(proposal), "Approve this in " + store.name() + "?");
+            context.confirm(ProposalReport.of(proposal), "Approve this in " + store.name() + "?");
         }
-        Request request = write.addTo(session.request("POST", "proposals", id, "approval"), write.isDryRun);
-        session.showWrite(store.send(judges.addTo(request, session.terminal())).json());
+        Request request = write.addTo(context.request("POST", "proposals", id, "approval"), write.isDryRun);
+        context.showWrite(store.send(trialOptions.addTo(request, context.terminal())).json());
     }
 }

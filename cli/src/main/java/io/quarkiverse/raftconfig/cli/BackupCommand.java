@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.zip.CRC32C;
 
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Failure;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
 import picocli.CommandLine.Command;
@@ -25,27 +25,27 @@ final class BackupCommand implements Runnable {
     @Option(names = "--local", description = "Read what one node has, also without a leader.")
     boolean isLocal;
 
-    private final Session session;
+    private final CommandContext context;
 
-    BackupCommand(Session session) {
-        this.session = session;
+    BackupCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        session.requireWholeStore();
-        Response backup = session.store().send(Request.get("backup").with("consistency", isLocal ? "local" : null)
+        context.requireWholeStore();
+        Response backup = context.store().send(Request.get("backup").with("consistency", isLocal ? "local" : null)
                 .header("Accept", "application/octet-stream"));
         if (!isIntact(backup.body())) {
-            throw new Failure(ExitCode.NOT_REACHABLE,
+            throw new CommandFailure(ExitCode.NOT_REACHABLE,
                     "The backup was not saved, because its checksum does not match. Try again, and check any proxy.");
         }
         try {
             save(backup.body());
         } catch (IOException e) {
-            throw Failure.ofFile("write", file, e);
+            throw CommandFailure.ofFile("write", file, e);
         }
-        session.showSaved(backup, file);
+        context.showSaved(backup, file);
     }
 
     /** Every version of the format ends with its checksum. A proxy may cut a response without an error. */

@@ -24,7 +24,7 @@ final class ChangeOptions {
     AuthorOptions author = new AuthorOptions();
 
     @Mixin
-    JudgeOptions judges = new JudgeOptions();
+    TrialOptions trialOptions = new TrialOptions();
 
     @Option(names = "--trial", arity = "0..1", fallbackValue = USUAL_TRIAL, preprocessor = OptionalDuration.class, paramLabel = "DURATION", description = "Try the change on one instance, then on all, before it is written. Default: 20s. Ctrl+C takes it back. With none and --comment, an administrator skips a required trial.")
     @Nullable
@@ -38,7 +38,7 @@ final class ChangeOptions {
     Request addTo(Request request, boolean asDryRun, Terminal terminal) {
         author.addTo(write.addTo(request, asDryRun)).with("unknown", unknown)
                 .with("trial", asDryRun && !"none".equals(trial) ? null : trial);
-        return asDryRun ? request : judges.addTo(request, terminal);
+        return asDryRun ? request : trialOptions.addTo(request, terminal);
     }
 
     /** Keeps {@code --trial} from taking the name of a property or a file for its duration. */

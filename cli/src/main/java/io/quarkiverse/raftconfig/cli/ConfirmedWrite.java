@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
-import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.WriteReport;
 
 /**
@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.cli.report.WriteReport;
  * @param request makes the write or, for true, its dry run
  * @param completion adds to a response what only the caller knows
  */
-record ConfirmedWrite(Session session, Store store, @Nullable String prefix, Function<Boolean, Request> request,
+record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable String prefix, Function<Boolean, Request> request,
         UnaryOperator<Json> completion) {
 
     /**
@@ -31,7 +31,7 @@ record ConfirmedWrite(Session session, Store store, @Nullable String prefix, Fun
      */
     Json run(boolean isDryRun, boolean isConfirmed) {
         Json response = isDryRun ? preview() : write(isConfirmed);
-        session.showWrite(response);
+        context.showWrite(response);
         return response;
     }
 
@@ -48,21 +48,21 @@ record ConfirmedWrite(Session session, Store store, @Nullable String prefix, Fun
         String confirmed = "";
         long deadline = store.deadline();
         while (true) {
-            String revision = store.send(session.request("GET", "properties").with("prefix", prefix).with("limit", 1)).json()
+            String revision = store.send(context.request("GET", "properties").with("prefix", prefix).with("limit", 1)).json()
                     .text("revision");
             if (!isConfirmed) {
                 Json preview = preview();
                 if (isEmpty(preview)) {
                     return preview.with("dryRun", null).with("revision", Long.valueOf(revision));
                 } else if (!actions(preview).equals(confirmed)) {
-                    session.confirm(WriteReport.of(preview), "Make these changes in " + store.name() + "?");
+                    context.confirm(WriteReport.of(preview), "Make these changes in " + store.name() + "?");
                     confirmed = actions(preview);
                     deadline = store.deadline();
                 }
             }
             try {
                 return completion.apply(store.send(request.apply(false).ifMatch(revision)).json());
-            } catch (Failure failure) {
+            } catch (CommandFailure failure) {
                 if (!failure.is("revision-mismatch") || System.nanoTime() - deadline > 0) {
                     throw failure;
                 }

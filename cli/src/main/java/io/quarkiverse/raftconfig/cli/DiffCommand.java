@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
-import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.ChangeLines;
-import io.quarkiverse.raftconfig.cli.report.Values;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,20 +30,22 @@ final class DiffCommand implements Callable<Integer> {
     @Option(names = "--exit-code", description = "Exit with 6 if the stores differ.")
     boolean reportsDifferences;
 
-    private final Session session;
+    private final CommandContext context;
 
-    DiffCommand(Session session) {
-        this.session = session;
+    DiffCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        Store source = session.store(from);
-        Store target = session.store(to);
-        List<Json> changes = Export.of(session, source, prefix).differencesFrom(Export.of(session, target, prefix));
-        String summary = "From " + source.name() + " to " + target.name() + ": " + Values.count(changes.size(), "difference")
+        StoreClient source = context.store(from);
+        StoreClient target = context.store(to);
+        List<Json> changes = ExportedProperties.of(context, source, prefix)
+                .differencesFrom(ExportedProperties.of(context, target, prefix));
+        String summary = "From " + source.name() + " to " + target.name() + ": "
+                + ValueFormat.count(changes.size(), "difference")
                 + ".";
-        session.show(Json.EMPTY.with("from", source.name()).with("to", target.name()).with("changes", changes),
+        context.show(Json.EMPTY.with("from", source.name()).with("to", target.name()).with("changes", changes),
                 () -> Stream.concat(Stream.of(summary), changes.stream().map(ChangeLines::of)).toList());
         return (reportsDifferences && !changes.isEmpty() ? ExitCode.DIFFERENT : ExitCode.DONE).number();
     }

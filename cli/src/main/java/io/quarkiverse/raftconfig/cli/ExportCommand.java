@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
 import picocli.CommandLine.Command;
@@ -32,27 +32,27 @@ final class ExportCommand implements Runnable {
     @Mixin
     ReadOptions read = new ReadOptions();
 
-    private final Session session;
+    private final CommandContext context;
 
-    ExportCommand(Session session) {
-        this.session = session;
+    ExportCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        String type = file != null ? Request.mediaType(file) : session.printsJson ? "application/json" : "text/plain";
-        Response export = session.store().send(read.addTo(session.request("GET", "export")).with("prefix", prefix)
+        String type = file != null ? Request.mediaType(file) : context.printsJson ? "application/json" : "text/plain";
+        Response export = context.store().send(read.addTo(context.request("GET", "export")).with("prefix", prefix)
                 .with("format", format).header("Accept", type + ", */*;q=0.5"));
         if (file == null) {
-            session.terminal().printDocument(new String(export.body(), StandardCharsets.UTF_8));
-            session.requirePrinted();
+            context.terminal().printDocument(new String(export.body(), StandardCharsets.UTF_8));
+            context.requirePrinted();
             return;
         }
         try {
             Files.write(file, export.body());
         } catch (IOException e) {
-            throw Failure.ofFile("write", file, e);
+            throw CommandFailure.ofFile("write", file, e);
         }
-        session.showSaved(export, file);
+        context.showSaved(export, file);
     }
 }

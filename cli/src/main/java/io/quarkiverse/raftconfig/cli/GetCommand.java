@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.cli;
 
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Failure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,31 +15,32 @@ final class GetCommand implements Runnable {
     @Mixin
     ReadOptions read = new ReadOptions();
 
-    private final Session session;
+    private final CommandContext context;
 
-    GetCommand(Session session) {
-        this.session = session;
+    GetCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
         Json property = property();
-        if (session.printsJson) {
-            session.terminal().printJson(property.toString());
+        if (context.printsJson) {
+            context.terminal().printJson(property.toString());
         } else if (property.has("masked")) {
-            throw new Failure(ExitCode.REJECTED, property.text("name") + " is a secret. The store never shows its value.");
+            throw new CommandFailure(ExitCode.REJECTED,
+                    property.text("name") + " is a secret. The store never shows its value.");
         } else {
-            session.terminal().printDocument(property.text("value") + "\n");
+            context.terminal().printDocument(property.text("value") + "\n");
         }
-        session.requirePrinted();
+        context.requirePrinted();
     }
 
     private Json property() {
         try {
-            return session.store().send(read.addTo(session.request("GET", "properties", name))).json();
-        } catch (Failure failure) {
-            if (failure.is("not-found") && session.application == null && !name.startsWith("%")) {
-                session.terminal().note("Without --app, this looks only for the shared property.");
+            return context.store().send(read.addTo(context.request("GET", "properties", name))).json();
+        } catch (CommandFailure failure) {
+            if (failure.is("not-found") && context.application == null && !name.startsWith("%")) {
+                context.terminal().note("Without --app, this looks only for the shared property.");
             }
             throw failure;
         }

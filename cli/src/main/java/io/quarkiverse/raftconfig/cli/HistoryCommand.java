@@ -6,10 +6,10 @@ import java.util.Locale;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
-import io.quarkiverse.raftconfig.cli.report.Values;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import io.quarkiverse.raftconfig.cli.terminal.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,27 +28,27 @@ final class HistoryCommand implements Runnable {
     @Option(names = { "-n", "--limit" }, paramLabel = "COUNT", description = "The number of revisions. Default: 20.")
     int limit = 20;
 
-    private final Session session;
+    private final CommandContext context;
 
-    HistoryCommand(Session session) {
-        this.session = session;
+    HistoryCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
         if (name != null && prefix != null) {
-            throw Failure.usage("Give either a name or --prefix.");
+            throw CommandFailure.usage("Give either a name or --prefix.");
         }
-        Request request = name == null ? session.request("GET", "revisions").with("prefix", prefix)
-                : session.request("GET", "properties", name, "history");
-        Json history = session.readPages(request, "revisions", limit);
-        session.show(history, () -> {
+        Request request = name == null ? context.request("GET", "revisions").with("prefix", prefix)
+                : context.request("GET", "properties", name, "history");
+        Json history = context.readPages(request, "revisions", limit);
+        context.show(history, () -> {
             Table table = new Table("REVISION", "AT", "BY", "CHANGE", "COMMENT");
             for (Json revision : history.list("revisions")) {
                 List<String> changes = changes(revision, history);
-                table.add(revision.text("revision"), Values.time(revision.text("at")), revision.text("by"),
+                table.add(revision.text("revision"), ValueFormat.time(revision.text("at")), revision.text("by"),
                         changes.isEmpty() ? "(no property, perhaps a token)" : changes.get(0),
-                        Values.cell(revision.text("comment")));
+                        ValueFormat.cell(revision.text("comment")));
                 changes.stream().skip(1).forEach(it -> table.add("", "", "", it));
             }
             return table.lines();
@@ -60,8 +60,8 @@ final class HistoryCommand implements Runnable {
         List<Json> changes = name == null ? revision.list("changes") : List.of(revision.with("name", history.at("name")));
         List<String> lines = new ArrayList<>(changes.stream().map(it -> switch (it.text("type")) {
             case "REMOVE" -> "- " + it.text("name");
-            case "NEW" -> "+ " + it.text("name") + "=" + Values.cell(it);
-            default -> "~ " + it.text("name") + "=" + Values.cell(it);
+            case "NEW" -> "+ " + it.text("name") + "=" + ValueFormat.cell(it);
+            default -> "~ " + it.text("name") + "=" + ValueFormat.cell(it);
         }).toList());
         revision.list("plans")
                 .forEach(it -> lines.add("plan for " + it.text("name") + ": " + it.text("event").toLowerCase(Locale.ROOT)));

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.client.Json;
-import io.quarkiverse.raftconfig.cli.report.Values;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import io.quarkiverse.raftconfig.cli.terminal.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,23 +20,23 @@ final class ListCommand implements Runnable {
     @Mixin
     ReadOptions read = new ReadOptions();
 
-    private final Session session;
+    private final CommandContext context;
 
-    ListCommand(Session session) {
-        this.session = session;
+    ListCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        Json all = session.readPages(read.addTo(session.request("GET", "properties").with("prefix", prefix)), "properties",
+        Json all = context.readPages(read.addTo(context.request("GET", "properties").with("prefix", prefix)), "properties",
                 Integer.MAX_VALUE);
-        session.show(all, () -> table(all));
+        context.show(all, () -> table(all));
     }
 
     static List<String> table(Json page) {
         Table table = new Table("NAME", "VALUE", "REVISION", "BY", "AT");
-        page.list("properties").forEach(it -> table.add(it.text("name"), Values.cell(it), it.text("revision"),
-                it.text("modifiedBy"), Values.time(it.text("modifiedAt"))));
+        page.list("properties").forEach(it -> table.add(it.text("name"), ValueFormat.cell(it), it.text("revision"),
+                it.text("modifiedBy"), ValueFormat.time(it.text("modifiedAt"))));
         return table.lines();
     }
 }

@@ -38,20 +38,20 @@ public final class Main {
             return run(terminal, environment,
                     Stream.concat(Stream.of(arguments).skip(1), Stream.of("--help")).toArray(String[]::new));
         }
-        Session session = new Session(terminal, environment);
-        Map<String, Function<Session, Object>> commands = commands();
+        CommandContext context = new CommandContext(terminal, environment);
+        Map<String, Function<CommandContext, Object>> commands = commands();
         if (arguments.length > 0 && commands.containsKey(arguments[0]) && !arguments[0].equals("completion")) {
             // Reading the annotations of all commands would take most of the time of a run.
             commands.keySet().retainAll(List.of(arguments[0]));
         }
-        CommandLine line = new CommandLine(session);
-        commands.forEach((name, command) -> line.addSubcommand(name, command.apply(session)));
+        CommandLine line = new CommandLine(context);
+        commands.forEach((name, command) -> line.addSubcommand(name, command.apply(context)));
         Map<String, String> exitCodes = new LinkedHashMap<>();
         for (ExitCode code : ExitCode.values()) {
             exitCodes.put(String.valueOf(code.number()), code.meaning());
         }
         line.getCommandSpec().usageMessage().exitCodeListHeading("%nExit codes:%n").exitCodeList(exitCodes);
-        Errors errors = new Errors(session);
+        ErrorHandler errors = new ErrorHandler(context);
         // Otherwise the value -hello would be the option -h, and the command would succeed without a write.
         line.setPosixClusteredShortOptionsAllowed(false);
         // A value may begin with @, so that is not the name of a file with arguments.
@@ -60,8 +60,8 @@ public final class Main {
                 .execute(arguments);
     }
 
-    private static Map<String, Function<Session, Object>> commands() {
-        Map<String, Function<Session, Object>> commands = new LinkedHashMap<>();
+    private static Map<String, Function<CommandContext, Object>> commands() {
+        Map<String, Function<CommandContext, Object>> commands = new LinkedHashMap<>();
         commands.put("get", GetCommand::new);
         commands.put("set", SetCommand::new);
         commands.put("unset", UnsetCommand::new);
@@ -80,7 +80,7 @@ public final class Main {
         commands.put("status", StatusCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);
-        commands.put("completion", session -> new CompletionCommand());
+        commands.put("completion", context -> new CompletionCommand());
         return commands;
     }
 }

@@ -5,23 +5,24 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.report.ProposalReport;
-import io.quarkiverse.raftconfig.cli.report.Values;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import picocli.CommandLine.Command;
 
 @Command(description = "List the changes that wait for approval.")
 final class ProposalsCommand implements Runnable {
-    private final Session session;
+    private final CommandContext context;
 
-    ProposalsCommand(Session session) {
-        this.session = session;
+    ProposalsCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        Json open = session.store().send(session.request("GET", "proposals")).json();
-        session.show(open, () -> {
+        Json open = context.store().send(context.request("GET", "proposals")).json();
+        context.show(open, () -> {
             List<Json> proposals = open.list("proposals");
-            List<String> lines = new ArrayList<>(List.of("The store has " + Values.count(proposals.size(), "proposal") + "."));
+            List<String> lines = new ArrayList<>(
+                    List.of("The store has " + ValueFormat.count(proposals.size(), "proposal") + "."));
             for (Json proposal : proposals) {
                 lines.add("");
                 lines.addAll(ProposalReport.of(proposal));

@@ -19,16 +19,16 @@ final class RejectCommand implements Runnable {
     @Nullable
     String comment;
 
-    private final Session session;
+    private final CommandContext context;
 
-    RejectCommand(Session session) {
-        this.session = session;
+    RejectCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        Request request = session.request("DELETE", "proposals", String.valueOf(number)).with("comment", comment);
-        session.show(session.store().send(request.checkedBy("raft-config proposals")).json(),
+        Request request = context.request("DELETE", "proposals", String.valueOf(number)).with("comment", comment);
+        context.show(context.store().send(request.checkedBy("raft-config proposals")).json(),
                 () -> List.of("Proposal " + number + " is removed."));
     }
 }

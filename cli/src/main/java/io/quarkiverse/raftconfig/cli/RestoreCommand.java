@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
-import io.quarkiverse.raftconfig.cli.report.Values;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,32 +32,32 @@ final class RestoreCommand implements Runnable {
     @Option(names = "--dry-run", description = "Only check the file.")
     boolean isDryRun;
 
-    private final Session session;
+    private final CommandContext context;
 
-    RestoreCommand(Session session) {
-        this.session = session;
+    RestoreCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        session.requireWholeStore();
+        context.requireWholeStore();
         byte[] backup;
         try {
             backup = Files.readAllBytes(file);
         } catch (IOException e) {
-            throw Failure.ofFile("read", file, e);
+            throw CommandFailure.ofFile("read", file, e);
         }
         // This logs in. Without a login, the store would close the connection during a large upload.
-        session.store().send(Request.get("status").withoutTimeout());
-        Json restored = session.store().send(new Request("POST", "restore").dryRun(isDryRun)
+        context.store().send(Request.get("status").withoutTimeout());
+        Json restored = context.store().send(new Request("POST", "restore").dryRun(isDryRun)
                 .body("application/octet-stream", backup).checkedBy("raft-config status")).json();
-        session.show(restored, () -> report(restored));
+        context.show(restored, () -> report(restored));
     }
 
     private List<String> report(Json restored) {
         List<String> lines = new ArrayList<>();
         lines.add((isDryRun ? "Dry run: the store can restore" : "Restored") + " revision " + restored.text("revision") + " of "
-                + Values.time(restored.text("takenAt")) + ". Properties: " + restored.text("properties") + ".");
+                + ValueFormat.time(restored.text("takenAt")) + ". Properties: " + restored.text("properties") + ".");
         if (restored.has("tokens")) {
             lines.addAll(List.of("", "Tokens in the backup. Withdraw again those that you have withdrawn since:"));
             restored.list("tokens").forEach(it -> lines.add("! " + it.text("id") + " of " + it.text("application")));

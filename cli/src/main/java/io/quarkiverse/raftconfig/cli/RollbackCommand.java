@@ -26,20 +26,20 @@ final class RollbackCommand implements Runnable {
     @Mixin
     AuthorOptions author = new AuthorOptions();
 
-    private final Session session;
+    private final CommandContext context;
 
-    RollbackCommand(Session session) {
-        this.session = session;
+    RollbackCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        new ConfirmedWrite(session, session.store(), prefix, this::request, UnaryOperator.identity())
+        new ConfirmedWrite(context, context.store(), prefix, this::request, UnaryOperator.identity())
                 .run(write.isDryRun, isConfirmed);
     }
 
     private Request request(boolean asDryRun) {
-        return author.addTo(write.addTo(session.request("POST", "rollbacks"), asDryRun))
+        return author.addTo(write.addTo(context.request("POST", "rollbacks"), asDryRun))
                 .body(Json.EMPTY.with("toRevision", revision).with("prefix", prefix));
     }
 }

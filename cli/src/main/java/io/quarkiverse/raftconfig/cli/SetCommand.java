@@ -6,9 +6,9 @@ import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.Failure;
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Request;
-import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,58 +36,59 @@ final class SetCommand implements Runnable {
     @Mixin
     ChangeOptions change = new ChangeOptions();
 
-    private final Session session;
+    private final CommandContext context;
 
-    SetCommand(Session session) {
-        this.session = session;
+    SetCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
         boolean isFromInput = readsInput || isSecret;
         if (isFromInput && value != null) {
-            throw Failure.usage("With --secret or --stdin, the value comes from standard input. Leave out VALUE:",
+            throw CommandFailure.usage("With --secret or --stdin, the value comes from standard input. Leave out VALUE:",
                     "other users of this machine can see arguments.");
         } else if (!isFromInput && value == null) {
-            throw Failure.usage("The value is missing. Add it after the name, or add --stdin or --secret.");
+            throw CommandFailure.usage("The value is missing. Add it after the name, or add --stdin or --secret.");
         }
-        Store store = session.store();
-        Request request = session.request("PUT", "properties", name).with("secret", isSecret ? "true" : null)
+        StoreClient store = context.store();
+        Request request = context.request("PUT", "properties", name).with("secret", isSecret ? "true" : null)
                 .body("text/plain;charset=UTF-8", value == null ? input() : value.getBytes(StandardCharsets.UTF_8));
         if (isFromInput) {
             // The store overwrites a secret only with If-Match.
             revision(store).ifPresent(request::ifMatch);
         }
-        session.showWrite(store.send(change.addTo(plan.addTo(request), change.write.isDryRun, session.terminal())).json());
+        context.showWrite(store.send(change.addTo(plan.addTo(request), change.write.isDryRun, context.terminal())).json());
     }
 
     private byte[] input() {
-        Terminal terminal = session.terminal();
+        Terminal terminal = context.terminal();
         byte[] bytes;
         try {
             bytes = terminal.keyboard().isStandardInput() ? typed() : terminal.in().readAllBytes();
         } catch (IOException e) {
-            throw Failure.usage("Can't read standard input: " + e.getMessage() + ".");
+            throw CommandFailure.usage("Can't read standard input: " + e.getMessage() + ".");
         }
         // This charset keeps all bytes, so that the store can reject those that are not UTF-8.
         String text = new String(bytes, StandardCharsets.ISO_8859_1).replaceFirst("\r?\n\\z", "");
         if (text.isEmpty()) {
-            throw Failure.usage("Standard input is empty, so nothing was changed. For an empty value, pass '' as VALUE.");
+            throw CommandFailure
+                    .usage("Standard input is empty, so nothing was changed. For an empty value, pass '' as VALUE.");
         }
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private byte[] typed() {
-        String typed = session.terminal().keyboard().ask("Value (hidden): ", true).orElse("");
-        Failure.throwIfUndecoded("The value", typed);
+        String typed = context.terminal().keyboard().ask("Value (hidden): ", true).orElse("");
+        CommandFailure.throwIfUndecoded("The value", typed);
         return typed.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Empty if the property does not exist. */
-    private Optional<String> revision(Store store) {
+    private Optional<String> revision(StoreClient store) {
         try {
-            return Optional.of(store.send(session.request("GET", "properties", name)).json().text("revision"));
-        } catch (Failure failure) {
+            return Optional.of(store.send(context.request("GET", "properties", name)).json().text("revision"));
+        } catch (CommandFailure failure) {
             if (failure.is("not-found")) {
                 return Optional.empty();
             }

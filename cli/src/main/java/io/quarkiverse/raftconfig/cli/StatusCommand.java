@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Failure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.report.StatusReport;
@@ -13,17 +13,17 @@ import picocli.CommandLine.Command;
 
 @Command(description = "Show the members of the store, and the running applications.", footer = "%nThe exit code is 3 if the store has no leader.")
 final class StatusCommand implements Callable<Integer> {
-    private final Session session;
+    private final CommandContext context;
 
-    StatusCommand(Session session) {
-        this.session = session;
+    StatusCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        Json node = session.store().send(Request.get("status").withoutTimeout()).json();
+        Json node = context.store().send(Request.get("status").withoutTimeout()).json();
         Json status = Json.EMPTY.with("node", node).with("members", members(node)).with("running", running(node));
-        session.show(status, () -> StatusReport.of(session.store().name(), status));
+        context.show(status, () -> StatusReport.of(context.store().name(), status));
         return (node.has("leader") || StatusReport.isFollower(node) ? ExitCode.DONE : ExitCode.NOT_REACHABLE).number();
     }
 
@@ -35,8 +35,8 @@ final class StatusCommand implements Callable<Integer> {
 
     private Json member(String id) {
         try {
-            return session.store().send(Request.get("nodes", id, "status").withoutTimeout()).json();
-        } catch (Failure failure) {
+            return context.store().send(Request.get("nodes", id, "status").withoutTimeout()).json();
+        } catch (CommandFailure failure) {
             return Json.EMPTY.with("nodeId", id).with("problem",
                     failure.problem().isMissing() ? failure.getMessage() : failure.problem().text("detail"));
         }
@@ -47,8 +47,8 @@ final class StatusCommand implements Callable<Integer> {
         if (StatusReport.isFollower(node)) {
             return Json.MISSING;
         }
-        Json all = session.store().send(Request.get("applications").withoutTimeout()).json();
+        Json all = context.store().send(Request.get("applications").withoutTimeout()).json();
         return all.with("applications", all.list("applications").stream()
-                .filter(it -> session.application == null || it.text("name").equals(session.application)).toList());
+                .filter(it -> context.application == null || it.text("name").equals(context.application)).toList());
     }
 }

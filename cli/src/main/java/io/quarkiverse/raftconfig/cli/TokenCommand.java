@@ -4,11 +4,11 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Failure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
-import io.quarkiverse.raftconfig.cli.report.Values;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import io.quarkiverse.raftconfig.cli.terminal.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -16,10 +16,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(description = "Manage the tokens with which an application follows the store. Needs --app.", synopsisSubcommandLabel = "COMMAND")
 final class TokenCommand {
-    private final Session session;
+    private final CommandContext context;
 
-    TokenCommand(Session session) {
-        this.session = session;
+    TokenCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Command(description = "Create a token, and print it. The store can't show it again.")
@@ -29,25 +29,25 @@ final class TokenCommand {
                     "--comment" }, paramLabel = "TEXT", description = "What it is for.") @Nullable String comment) {
         Json token = send(new Request("POST", "applications", application(), "tokens")
                 .body(Json.EMPTY.with("profiles", profiles).with("comment", comment)));
-        session.show(token, () -> List.of(token.text("token")));
-        if (session.terminal().isClosed()) {
-            throw new Failure(ExitCode.OUTCOME_UNKNOWN,
+        context.show(token, () -> List.of(token.text("token")));
+        if (context.terminal().isClosed()) {
+            throw new CommandFailure(ExitCode.OUTCOME_UNKNOWN,
                     "The token was created but not printed, because standard output is closed or its disk is full.",
                     "Run: raft-config token withdraw " + token.text("id") + " --app " + application());
         }
         if (!token.list("sharedSecrets").isEmpty()) {
-            session.terminal().note("This token also reads shared secrets: " + String.join(", ", token.texts("sharedSecrets")));
+            context.terminal().note("This token also reads shared secrets: " + String.join(", ", token.texts("sharedSecrets")));
         }
     }
 
     @Command(description = "List the tokens, and how many instances use each.")
     void list() {
         Json tokens = send(Request.get("applications", application(), "tokens"));
-        session.show(tokens, () -> {
+        context.show(tokens, () -> {
             Table table = new Table("ID", "INSTANCES", "PROFILES", "BY", "AT", "COMMENT");
             tokens.list("tokens").forEach(it -> table.add(it.text("id"), it.has("inUse") ? it.text("instances") : "unknown",
-                    String.join(",", it.texts("profiles")), it.text("by"), Values.time(it.text("at")),
-                    (it.has("ofEarlierSecret") ? "(of an earlier peer secret) " : "") + Values.cell(it.text("comment"))));
+                    String.join(",", it.texts("profiles")), it.text("by"), ValueFormat.time(it.text("at")),
+                    (it.has("ofEarlierSecret") ? "(of an earlier peer secret) " : "") + ValueFormat.cell(it.text("comment"))));
             return table.lines();
         });
     }
@@ -56,20 +56,20 @@ final class TokenCommand {
     void withdraw(@Parameters(paramLabel = "ID", description = "From the list of tokens.") String id) {
         // The token itself must not get into a URL, which proxies log.
         if (!id.matches("\\p{XDigit}{1,32}")) {
-            throw Failure.usage("This is not the id of a token. raft-config token list shows the ids.");
+            throw CommandFailure.usage("This is not the id of a token. raft-config token list shows the ids.");
         }
-        session.show(send(new Request("DELETE", "applications", application(), "tokens", id)),
+        context.show(send(new Request("DELETE", "applications", application(), "tokens", id)),
                 () -> List.of("The token " + id + " is withdrawn."));
     }
 
     private Json send(Request request) {
-        return session.store().send(request.checkedBy("raft-config token list --app " + application())).json();
+        return context.store().send(request.checkedBy("raft-config token list --app " + application())).json();
     }
 
     private String application() {
-        if (session.application == null) {
-            throw Failure.usage("A token belongs to one application. Add its name, as in --app orders.");
+        if (context.application == null) {
+            throw CommandFailure.usage("A token belongs to one application. Add its name, as in --app orders.");
         }
-        return session.application;
+        return context.application;
     }
 }

@@ -16,15 +16,15 @@ final class UnsetCommand implements Runnable {
     @Mixin
     ChangeOptions change = new ChangeOptions();
 
-    private final Session session;
+    private final CommandContext context;
 
-    UnsetCommand(Session session) {
-        this.session = session;
+    UnsetCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        Request request = plan.addTo(session.request("DELETE", "properties", name));
-        session.showWrite(session.store().send(change.addTo(request, change.write.isDryRun, session.terminal())).json());
+        Request request = plan.addTo(context.request("DELETE", "properties", name));
+        context.showWrite(context.store().send(change.addTo(request, change.write.isDryRun, context.terminal())).json());
     }
 }

@@ -5,11 +5,11 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.Event;
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Failure;
 import io.quarkiverse.raftconfig.cli.client.Json;
-import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.client.ServerSentEvent;
+import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.ChangeLines;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,28 +26,28 @@ final class WatchCommand implements Runnable {
     String from;
 
     private @Nullable String clusterId;
-    private final Session session;
+    private final CommandContext context;
 
-    WatchCommand(Session session) {
-        this.session = session;
+    WatchCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        Store store = session.store();
+        StoreClient store = context.store();
         boolean isConnected = false;
         boolean hasStarted = false;
-        while (!session.terminal().isClosed()) {
+        while (!context.terminal().isClosed()) {
             try {
-                store.send(session.request("GET", "watch").with("prefix", prefix).with("from", from)
+                store.send(context.request("GET", "watch").with("prefix", prefix).with("from", from)
                         .with("clusterId", from == null ? null : clusterId).onEvent(this::show));
                 hasStarted = true;
                 isConnected = true;
-            } catch (Failure failure) {
+            } catch (CommandFailure failure) {
                 if (!hasStarted || failure.exitCode() != ExitCode.NOT_REACHABLE) {
                     throw failure;
                 } else if (isConnected) {
-                    session.terminal().note("The store " + store.name() + " is not reachable. The watch waits for it.");
+                    context.terminal().note("The store " + store.name() + " is not reachable. The watch waits for it.");
                     isConnected = false;
                 }
             }
@@ -55,19 +55,19 @@ final class WatchCommand implements Runnable {
         }
     }
 
-    private boolean show(Event event) {
+    private boolean show(ServerSentEvent event) {
         Json data = event.data();
         Json line = Json.EMPTY.with("event", event.name()).with("data", data);
         switch (event.name()) {
             case "snapshot" -> {
                 clusterId = data.has("clusterId") ? data.text("clusterId") : null;
-                session.show(line, () -> ListCommand.table(data));
+                context.show(line, () -> ListCommand.table(data));
             }
-            case "change" -> session.show(line,
+            case "change" -> context.show(line,
                     () -> Stream.concat(Stream.of(""), ChangeLines.ofRevision("Revision", data).stream()).toList());
             case "reset" -> {
                 from = null;
-                session.show(line, () -> List.of("", "The store lacks the next changes. These are its present properties:"));
+                context.show(line, () -> List.of("", "The store lacks the next changes. These are its present properties:"));
             }
             default -> {
                 // A bookmark only moves the revision to continue from.
@@ -76,6 +76,6 @@ final class WatchCommand implements Runnable {
         if (!event.id().isEmpty()) {
             from = event.id();
         }
-        return !session.terminal().isClosed();
+        return !context.terminal().isClosed();
     }
 }

@@ -24,7 +24,7 @@ final class Login {
             authorization = bearer(token.get().strip());
         } else {
             authorization = settings.get("password").map(password -> basic(settings.get("user").orElseThrow(
-                    () -> Failure.usage("There is a password, but no user. Set " + settings.variableName("user") + ".")),
+                    () -> CommandFailure.usage("There is a password, but no user. Set " + settings.variableName("user") + ".")),
                     password)).orElse(null);
         }
     }
@@ -47,22 +47,22 @@ final class Login {
         return authorization != null;
     }
 
-    Failure rejected() {
-        return new Failure(ExitCode.REJECTED,
+    CommandFailure rejected() {
+        return new CommandFailure(ExitCode.REJECTED,
                 "The store " + settings.name() + (authorization == null ? " needs a login." : " has rejected the credentials."),
                 "Set " + settings.variableName("user") + " and " + settings.variableName("password") + ", or "
                         + settings.variableName("access-token") + ".");
     }
 
     private static String basic(String user, String password) {
-        Failure.throwIfUndecoded("The user or the password", user + password);
+        CommandFailure.throwIfUndecoded("The user or the password", user + password);
         return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
     private static String bearer(String token) {
         // Java would reject such a header with a message that has its value.
         if (!token.chars().allMatch(it -> it > ' ' && it <= '~')) {
-            throw Failure
+            throw CommandFailure
                     .usage("The access token has spaces or other invalid characters. Set the variable to the token alone.");
         }
         return "Bearer " + token;

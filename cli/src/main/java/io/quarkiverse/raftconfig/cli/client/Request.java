@@ -23,7 +23,7 @@ public final class Request {
     private final Map<String, String> headers = new LinkedHashMap<>(Map.of("Accept", "application/json"));
     private byte[] body = {};
     private boolean hasTimeout = true;
-    private Predicate<Event> listener = event -> true;
+    private Predicate<ServerSentEvent> listener = event -> true;
     private String howToCheck = "raft-config history";
 
     /** @param segments of the path below {@code /v1}, not encoded */
@@ -33,7 +33,7 @@ public final class Request {
         for (String segment : segments) {
             // The server would resolve these, and the request would have another meaning.
             if (segment.isEmpty() || segment.equals(".") || segment.equals("..")) {
-                throw Failure.usage("\"" + segment + "\" is not a valid name. Check the arguments.");
+                throw CommandFailure.usage("\"" + segment + "\" is not a valid name. Check the arguments.");
             }
             joined.append('/').append(encoded(segment));
         }
@@ -92,7 +92,7 @@ public final class Request {
     }
 
     /** Asks for events. The listener returns false to end the stream. */
-    public Request onEvent(Predicate<Event> newListener) {
+    public Request onEvent(Predicate<ServerSentEvent> newListener) {
         listener = newListener;
         return header("Accept", "text/event-stream, application/json;q=0.9");
     }
@@ -109,7 +109,7 @@ public final class Request {
         return body;
     }
 
-    Predicate<Event> listener() {
+    Predicate<ServerSentEvent> listener() {
         return listener;
     }
 

@@ -40,14 +40,15 @@ public final class StoreSettings {
         this.file = given != null && given.contains("://") ? new Properties() : read(path());
         String chosen = given != null ? given : entry("default").orElse(null);
         if (chosen == null) {
-            throw Failure.usage(
+            throw CommandFailure.usage(
                     "No store is selected. Add --store with a name or a URL, such as --store http://localhost:8080,",
                     "or set RAFT_CONFIG_STORE. See raft-config --help.");
         }
         this.name = NAME.matcher(chosen).matches() ? chosen : null;
         String urls = name == null ? chosen
-                : own("url").orElseThrow(() -> Failure.usage("The store " + chosen + " is unknown. Add " + chosen + ".url to "
-                        + path() + ", or set " + variableName("url") + "."));
+                : own("url").orElseThrow(
+                        () -> CommandFailure.usage("The store " + chosen + " is unknown. Add " + chosen + ".url to "
+                                + path() + ", or set " + variableName("url") + "."));
         for (String url : urls.split(",", -1)) {
             addresses.add(address(url.strip()));
         }
@@ -112,13 +113,13 @@ public final class StoreSettings {
         } catch (NoSuchFileException e) {
             return properties;
         } catch (IOException e) {
-            throw Failure.ofFile("read", path, e);
+            throw CommandFailure.ofFile("read", path, e);
         } catch (IllegalArgumentException e) {
-            throw Failure.usage(path + " has an invalid escape. Write a backslash twice.");
+            throw CommandFailure.usage(path + " has an invalid escape. Write a backslash twice.");
         }
         if (!properties.stringPropertyNames().stream()
                 .allMatch(it -> it.equals("default") || KEYS.contains(it.substring(it.indexOf('.') + 1)))) {
-            throw Failure.usage(path + " may have only default, NAME.url, NAME.user and NAME.ca-file.",
+            throw CommandFailure.usage(path + " may have only default, NAME.url, NAME.user and NAME.ca-file.",
                     "Put a password into the variable RAFT_CONFIG_NAME_PASSWORD.");
         }
         return properties;
@@ -133,7 +134,8 @@ public final class StoreSettings {
         }
         String authority = uri.getRawAuthority();
         if (authority != null && authority.contains("@")) {
-            throw Failure.usage("The URL of a store must not have credentials. Set RAFT_CONFIG_USER and RAFT_CONFIG_PASSWORD.");
+            throw CommandFailure
+                    .usage("The URL of a store must not have credentials. Set RAFT_CONFIG_USER and RAFT_CONFIG_PASSWORD.");
         } else if (authority == null || !List.of("http", "https").contains(String.valueOf(uri.getScheme()))
                 || !authority.matches("(\\[.*]|[^:]+)(:\\d{1,5})?") || uri.getPort() > 65535
                 || uri.getRawQuery() != null || uri.getRawFragment() != null) {
@@ -144,7 +146,8 @@ public final class StoreSettings {
                 + (path.isEmpty() ? "/raft-config/v1" : path.endsWith("/v1") ? path : path + "/v1");
     }
 
-    private static Failure invalidUrl() {
-        return Failure.usage("A store is a name such as staging, or URLs with commas, such as https://config.example.com.");
+    private static CommandFailure invalidUrl() {
+        return CommandFailure
+                .usage("A store is a name such as staging, or URLs with commas, such as https://config.example.com.");
     }
 }

@@ -18,11 +18,11 @@ public final class ChangeLines {
 
     private static String difference(Json change) {
         String name = change.text("name");
-        String value = Values.quoted(change, "value");
+        String value = ValueFormat.quoted(change, "value");
         return switch (change.text("type")) {
             case "NEW" -> "+ " + name + ": " + value;
-            case "REMOVE" -> "- " + name + ": " + Values.quoted(change, "old");
-            case "UPDATE" -> "~ " + name + ": " + Values.oldAndNew(change);
+            case "REMOVE" -> "- " + name + ": " + ValueFormat.quoted(change, "old");
+            case "UPDATE" -> "~ " + name + ": " + ValueFormat.oldAndNew(change);
             default -> change.has("removed") ? "- " + name
                     : (change.text("version").equals("1") ? "+ " : "~ ") + name + ": " + value;
         };
@@ -41,7 +41,7 @@ public final class ChangeLines {
             Json winner = change.at("shadowedBy");
             notes.add("overridden by " + winner.text(winner.text("source").equals("raft-config") ? "name" : "source"));
         }
-        change.list("hides").forEach(it -> notes.add("hides " + it.text("name") + ": " + Values.quoted(it, "value")));
+        change.list("hides").forEach(it -> notes.add("hides " + it.text("name") + ": " + ValueFormat.quoted(it, "value")));
         if (change.has("didYouMean")) {
             notes.add("did you mean " + change.text("didYouMean") + "?");
         }
@@ -71,20 +71,21 @@ public final class ChangeLines {
     }
 
     static String plan(Json plan) {
-        return plan.text("name") + ": " + (plan.has("value") || plan.has("masked") ? Values.quoted(plan, "value") : "removal")
-                + " at " + Values.time(plan.text("at"));
+        return plan.text("name") + ": "
+                + (plan.has("value") || plan.has("masked") ? ValueFormat.quoted(plan, "value") : "removal")
+                + " at " + ValueFormat.time(plan.text("at"));
     }
 
     private static String times(Json plan) {
-        String at = Values.time(plan.text("at"));
+        String at = ValueFormat.time(plan.text("at"));
         return plan.text("kind").equals("END") ? "until " + at
-                : "from " + at + (plan.has("until") ? " until " + Values.time(plan.text("until")) : "");
+                : "from " + at + (plan.has("until") ? " until " + ValueFormat.time(plan.text("until")) : "");
     }
 
     static String drift(Json drift) {
-        String at = Values.time(drift.text("at"));
+        String at = ValueFormat.time(drift.text("at"));
         String who = (drift.text("by").isEmpty() ? "" : " by " + drift.text("by")) + " in revision " + drift.text("revision");
-        String why = drift.has("comment") ? ": " + Values.quoted(drift.text("comment")) : "";
+        String why = drift.has("comment") ? ": " + ValueFormat.quoted(drift.text("comment")) : "";
         return "! " + drift.text("name") + switch (drift.text("kind")) {
             case "WRITTEN" -> " was written" + who + " at " + at + why;
             case "REMOVED" -> " was removed" + who + " at " + at + why;
@@ -97,8 +98,8 @@ public final class ChangeLines {
     public static List<String> ofRevision(String kind, Json revision) {
         List<String> lines = new ArrayList<>();
         lines.add(kind + " " + revision.text("revision") + (revision.text("by").isEmpty() ? "" : " by " + revision.text("by"))
-                + " at " + Values.time(revision.text("at"))
-                + (revision.has("comment") ? ": " + Values.quoted(revision.text("comment")) : ""));
+                + " at " + ValueFormat.time(revision.text("at"))
+                + (revision.has("comment") ? ": " + ValueFormat.quoted(revision.text("comment")) : ""));
         revision.list("changes").forEach(it -> lines.add(of(it)));
         return lines;
     }

@@ -12,7 +12,7 @@ public final class ProblemReport {
     public static List<String> of(Json problem) {
         String detail = OptionNames.in(problem.text("detail"));
         // The detail repeats the violations in one line.
-        Sections report = new Sections(!problem.has("violations") ? detail + "."
+        SectionedReport report = new SectionedReport(!problem.has("violations") ? detail + "."
                 : problem.text("title") + ". Nothing was changed."
                         + (detail.contains("--skip=refused") ? " To import the other properties, add --skip=refused." : ""));
         report.warnByReason("Rejected", problem.list("violations"), "field", "message");

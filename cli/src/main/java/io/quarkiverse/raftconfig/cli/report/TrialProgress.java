@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-import io.quarkiverse.raftconfig.cli.client.Event;
 import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.ServerSentEvent;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 
 /** Shows a line whenever a trial has made progress. */
-public final class TrialProgress implements Predicate<Event> {
+public final class TrialProgress implements Predicate<ServerSentEvent> {
     private static final List<String> STATES = List.of("open", "fine", "objected", "lost", "unable");
 
     private final Terminal terminal;
@@ -20,7 +20,7 @@ public final class TrialProgress implements Predicate<Event> {
     }
 
     @Override
-    public boolean test(Event event) {
+    public boolean test(ServerSentEvent event) {
         String line = event.name().equals("step") ? line(event.data()) : shown;
         if (!line.equals(shown)) {
             terminal.note(line);

@@ -13,7 +13,7 @@ public final class WriteReport {
 
     public static List<String> of(Json response) {
         List<Json> changes = changes(response);
-        Sections report = new Sections(summary(response, changes.size()));
+        SectionedReport report = new SectionedReport(summary(response, changes.size()));
         report.add("Changed by others", response.list("drift"), ChangeLines::drift);
         report.warn("Secrets that the store lacks", response.texts("missingSecrets"));
         report.warn("Applications that could not check the values", response.texts("unchecked"));
@@ -46,7 +46,7 @@ public final class WriteReport {
     }
 
     private static String summary(Json response, int count) {
-        String changes = Values.count(count, "change");
+        String changes = ValueFormat.count(count, "change");
         if (response.has("dryRun")) {
             return "Dry run: " + changes + "." + (response.has("needsApproval") ? " A second person must approve this." : "");
         } else if (response.has("proposal")) {

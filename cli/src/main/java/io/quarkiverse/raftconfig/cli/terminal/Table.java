@@ -15,7 +15,7 @@ public final class Table {
     }
 
     public void add(String... cells) {
-        List<String> row = Stream.of(cells).map(Escapes::line).toList();
+        List<String> row = Stream.of(cells).map(TerminalEscaping::line).toList();
         for (int i = 0; i < cells.length; i++) {
             widths[i] = Math.max(widths[i], width(row.get(i)));
         }

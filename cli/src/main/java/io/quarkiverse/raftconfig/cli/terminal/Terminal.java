@@ -20,12 +20,12 @@ public record Terminal(InputStream in, PrintWriter out, PrintWriter err, Keyboar
     }
 
     public void printJson(String json) {
-        out.append(Escapes.json(json)).append('\n').flush();
+        out.append(TerminalEscaping.json(json)).append('\n').flush();
     }
 
     /** Prints a value or a file, which may have several lines. */
     public void printDocument(String text) {
-        out.append(Escapes.document(text)).flush();
+        out.append(TerminalEscaping.document(text)).flush();
     }
 
     public void note(List<String> lines) {
@@ -43,7 +43,7 @@ public record Terminal(InputStream in, PrintWriter out, PrintWriter err, Keyboar
 
     /** Reads the answer from standard input. Empty at its end. */
     public Optional<String> ask(String question) {
-        err.append(Escapes.line(question)).flush();
+        err.append(TerminalEscaping.line(question)).flush();
         try {
             ByteArrayOutputStream line = new ByteArrayOutputStream();
             int next = in.read();
@@ -60,7 +60,7 @@ public record Terminal(InputStream in, PrintWriter out, PrintWriter err, Keyboar
     }
 
     private static void write(PrintWriter stream, List<String> lines) {
-        lines.forEach(line -> stream.append(Escapes.line(line)).append('\n'));
+        lines.forEach(line -> stream.append(TerminalEscaping.line(line)).append('\n'));
         stream.flush();
     }
 }

@@ -7,8 +7,8 @@ import io.quarkiverse.raftconfig.cli.report.TrialProgress;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 import picocli.CommandLine.Option;
 
-/** The options that say which applications judge a trial. */
-final class JudgeOptions {
+/** The options that say which applications take part in a trial, and when it passes. */
+final class TrialOptions {
     @Option(names = "--unjudged", paramLabel = "accept", description = "Pass a trial although no request has used the values.")
     @Nullable
     String unjudged;

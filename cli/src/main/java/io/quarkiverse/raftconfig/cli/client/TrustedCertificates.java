@@ -15,8 +15,8 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Trusts a private certificate authority. */
-final class Certificates {
-    private Certificates() {
+final class TrustedCertificates {
+    private TrustedCertificates() {
     }
 
     /** @param file with one or more certificates in PEM. No others are trusted */
@@ -36,9 +36,10 @@ final class Certificates {
             context.init(null, trust.getTrustManagers(), null);
             return context.getSocketFactory();
         } catch (IOException e) {
-            throw Failure.ofFile("read", file, e);
+            throw CommandFailure.ofFile("read", file, e);
         } catch (GeneralSecurityException e) {
-            throw Failure.usage(file + " has no valid certificates. The CA file must have certificates in PEM, and no key.");
+            throw CommandFailure
+                    .usage(file + " has no valid certificates. The CA file must have certificates in PEM, and no key.");
         }
     }
 }

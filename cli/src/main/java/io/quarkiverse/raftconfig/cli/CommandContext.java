@@ -10,12 +10,12 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Failure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
-import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.client.StoreSettings;
 import io.quarkiverse.raftconfig.cli.report.WriteReport;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** One run of {@code raft-config}: the options that all commands have, and what these select. */
-@Command(name = "raft-config", versionProvider = Session.Version.class, synopsisSubcommandLabel = "COMMAND", description = "Reads and changes the properties of a store, through its HTTP API.", footer = """
+@Command(name = "raft-config", versionProvider = CommandContext.Version.class, synopsisSubcommandLabel = "COMMAND", description = "Reads and changes the properties of a store, through its HTTP API.", footer = """
 
         Stores are named in ~/.config/raft-config/stores.properties, or in the file RAFT_CONFIG_STORES:
           default=staging
@@ -36,7 +36,7 @@ import picocli.CommandLine.ScopeType;
         Variables override the file: RAFT_CONFIG_STAGING_URL, _USER, _CA_FILE.
         Credentials come from RAFT_CONFIG_STAGING_PASSWORD or _ACCESS_TOKEN, or from a prompt.
         Without the name of a store, as in RAFT_CONFIG_PASSWORD, a variable applies to all stores.""")
-final class Session {
+final class CommandContext {
     private static final int PAGE = 1000;
 
     @Option(names = { "-s",
@@ -63,9 +63,9 @@ final class Session {
 
     private final Terminal terminal;
     private final Map<String, String> environment;
-    private @Nullable Store store;
+    private @Nullable StoreClient store;
 
-    Session(Terminal terminal, Map<String, String> environment) {
+    CommandContext(Terminal terminal, Map<String, String> environment) {
         this.terminal = terminal;
         this.environment = environment;
         this.timeout = environment.getOrDefault("RAFT_CONFIG_TIMEOUT", "10s");
@@ -76,26 +76,26 @@ final class Session {
     }
 
     /** The store of {@code --store}. */
-    Store store() {
+    StoreClient store() {
         if (store == null) {
-            store = new Store(new StoreSettings(storeName, environment), timeout(), terminal);
+            store = new StoreClient(new StoreSettings(storeName, environment), timeout(), terminal);
         }
         return store;
     }
 
     /** For commands that name their stores in arguments. */
-    Store store(String name) {
+    StoreClient store(String name) {
         if (storeName != null) {
-            throw Failure.usage("This command names both stores in its arguments. Leave out --store.");
+            throw CommandFailure.usage("This command names both stores in its arguments. Leave out --store.");
         }
-        return new Store(new StoreSettings(name, environment), timeout(), terminal);
+        return new StoreClient(new StoreSettings(name, environment), timeout(), terminal);
     }
 
     private Duration timeout() {
         long millis = !timeout.matches("\\d{1,5}m?s") ? 0
                 : Long.parseLong(timeout.replaceAll("\\D", "")) * (timeout.endsWith("ms") ? 1 : 1000);
         if (millis == 0 || millis > 60_000) {
-            throw Failure.usage("--timeout must be greater than 0 and at most 60s, such as 500ms or 30s.");
+            throw CommandFailure.usage("--timeout must be greater than 0 and at most 60s, such as 500ms or 30s.");
         }
         return Duration.ofMillis(millis);
     }
@@ -112,7 +112,8 @@ final class Session {
 
     void requireWholeStore() {
         if (application != null) {
-            throw Failure.usage("A backup has the whole store, so leave out --app. For one application, use export and apply.");
+            throw CommandFailure
+                    .usage("A backup has the whole store, so leave out --app. For one application, use export and apply.");
         }
     }
 
@@ -150,18 +151,18 @@ final class Session {
     /** For output that a script would take for complete. */
     void requirePrinted() {
         if (terminal.isClosed()) {
-            throw Failure.usage("The output is incomplete, because standard output is closed or its disk is full.");
+            throw CommandFailure.usage("The output is incomplete, because standard output is closed or its disk is full.");
         }
     }
 
-    /** @throws Failure unless the user agrees */
+    /** @throws CommandFailure unless the user agrees */
     void confirm(List<String> preview, String question) {
         terminal.note(preview);
         terminal.note("");
-        String answer = terminal.ask(question + " [y/N] ").orElseThrow(() -> new Failure(ExitCode.REJECTED,
+        String answer = terminal.ask(question + " [y/N] ").orElseThrow(() -> new CommandFailure(ExitCode.REJECTED,
                 "Nothing was changed, because there was no answer. In a script, add --yes."));
         if (!answer.equalsIgnoreCase("y") && !answer.equalsIgnoreCase("yes")) {
-            throw new Failure(ExitCode.REJECTED, "Nothing was changed.");
+            throw new CommandFailure(ExitCode.REJECTED, "Nothing was changed.");
         }
     }
 
@@ -169,7 +170,8 @@ final class Session {
         @Override
         public String[] getVersion() {
             return new String[] { "raft-config "
-                    + Objects.requireNonNullElse(Session.class.getPackage().getImplementationVersion(), "(not packaged)") };
+                    + Objects.requireNonNullElse(CommandContext.class.getPackage().getImplementationVersion(),
+                            "(not packaged)") };
         }
     }
 }

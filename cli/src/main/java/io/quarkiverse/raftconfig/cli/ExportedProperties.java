@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Response;
-import io.quarkiverse.raftconfig.cli.client.Store;
+import io.quarkiverse.raftconfig.cli.client.StoreClient;
 
 /**
  * The properties of one store, for a comparison with another one. A store exports no values of secrets, and no temporary
@@ -18,10 +18,11 @@ import io.quarkiverse.raftconfig.cli.client.Store;
  *
  * @param response the file, in JSON
  */
-record Export(Session session, Response response) {
+record ExportedProperties(CommandContext context, Response response) {
 
-    static Export of(Session session, Store store, @Nullable String prefix) {
-        return new Export(session, store.send(session.request("GET", "export").with("prefix", prefix).with("format", "json")));
+    static ExportedProperties of(CommandContext context, StoreClient store, @Nullable String prefix) {
+        return new ExportedProperties(context,
+                store.send(context.request("GET", "export").with("prefix", prefix).with("format", "json")));
     }
 
     Set<String> names() {
@@ -34,7 +35,7 @@ record Export(Session session, Response response) {
     }
 
     /** The changes that would make {@code target} equal to this. A secret differs only if one of the stores lacks its name. */
-    List<Json> differencesFrom(Export target) {
+    List<Json> differencesFrom(ExportedProperties target) {
         Set<String> here = names();
         Set<String> there = target.names();
         SortedSet<String> all = new TreeSet<>(here);
@@ -46,7 +47,7 @@ record Export(Session session, Response response) {
             boolean isSecret = (here.contains(name) && value.isMissing()) || (there.contains(name) && old.isMissing());
             String type = !there.contains(name) ? "NEW" : !here.contains(name) ? "REMOVE" : "UPDATE";
             if (!type.equals("UPDATE") || (!isSecret && !value.text().equals(old.text()))) {
-                Json change = Json.EMPTY.with("name", session.stored(name)).with("type", type).with("value", value).with("old",
+                Json change = Json.EMPTY.with("name", context.stored(name)).with("type", type).with("value", value).with("old",
                         old);
                 changes.add(isSecret ? change.with("masked", true) : change);
             }

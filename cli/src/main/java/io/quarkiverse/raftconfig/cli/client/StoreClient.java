@@ -11,13 +11,13 @@ import java.util.concurrent.locks.LockSupport;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 
 /**
- * A store with one or more addresses. A request goes to the next address if one fails.
+ * Sends requests to a store with one or more addresses. A request goes to the next address if one fails.
  * <p>
  * A write is <em>in doubt</em> once its response is lost, or says that the outcome is unknown. It is then repeated only if it
  * has an idempotency key, and only the answer to that key ends the doubt. A later rejection does not, because the first request
  * may still be in progress.
  */
-public final class Store {
+public final class StoreClient {
     private static final Duration PAUSE = Duration.ofMillis(500);
     /** An application that has just started is often too slow for its first check. */
     private static final int UNCHECKED_REPEATS = 2;
@@ -25,22 +25,22 @@ public final class Store {
     private final String name;
     private final List<String> addresses;
     private final Login login;
-    private final Exchange exchange;
+    private final HttpTransport transport;
     private int current;
 
     /** @param timeout how long one address may work on a request, and how long a request is repeated */
-    public Store(StoreSettings settings, Duration timeout, Terminal terminal) {
+    public StoreClient(StoreSettings settings, Duration timeout, Terminal terminal) {
         this.name = settings.name();
         this.addresses = settings.addresses();
         this.login = new Login(settings, terminal);
-        this.exchange = new Exchange(timeout, settings.caFile().map(Certificates::trusting).orElse(null));
+        this.transport = new HttpTransport(timeout, settings.caFile().map(TrustedCertificates::trusting).orElse(null));
     }
 
     public String name() {
         return name;
     }
 
-    /** @throws Failure unless an address answers with success */
+    /** @throws CommandFailure unless an address answers with success */
     public Response send(Request request) {
         Map<String, String> reasons = new LinkedHashMap<>();
         long deadline = deadline();
@@ -64,7 +64,7 @@ public final class Store {
                 hasReached = true;
             } catch (IOException e) {
                 reasons.put(address, String.valueOf(e.getMessage()));
-                isLost = !(e instanceof Exchange.NotDelivered);
+                isLost = !(e instanceof HttpTransport.NotDelivered);
                 hasReached |= isLost;
             }
             if (isLost && request.changesStore() && !isInDoubt) {
@@ -75,7 +75,7 @@ public final class Store {
             if (isInDoubt && (isOver || !request.hasKey())) {
                 throw unknown(request, reasons, Json.MISSING);
             } else if (isOver) {
-                throw new Failure(ExitCode.NOT_REACHABLE, lines("The store " + name + " is not reachable."
+                throw new CommandFailure(ExitCode.NOT_REACHABLE, lines("The store " + name + " is not reachable."
                         + (request.isRead() ? "" : " Nothing was changed."), reasons), Json.MISSING);
             }
             current = (current + 1) % addresses.size();
@@ -92,13 +92,13 @@ public final class Store {
     }
 
     private Response sendTo(String address, Request request) throws IOException {
-        Response response = exchange.send(address, request, login.authorization());
+        Response response = transport.send(address, request, login.authorization());
         if (response.status() == 401 && login.ask()) {
-            response = exchange.send(address, request, login.authorization());
+            response = transport.send(address, request, login.authorization());
         }
         for (int i = 0; i < UNCHECKED_REPEATS && response.is("unchecked"); i++) {
             pause();
-            response = exchange.send(address, request, login.authorization());
+            response = transport.send(address, request, login.authorization());
         }
         return response;
     }
@@ -107,23 +107,24 @@ public final class Store {
         return response.status() == 429 || (response.status() >= 500 && response.status() != 507 && !response.is("unchecked"));
     }
 
-    private Failure rejected(Response response) {
+    private CommandFailure rejected(Response response) {
         if (response.status() == 401) {
             return login.rejected();
         } else if (!response.isProblem()) {
-            return new Failure(ExitCode.REJECTED, "The request was rejected with HTTP status " + response.status() + "."
+            return new CommandFailure(ExitCode.REJECTED, "The request was rejected with HTTP status " + response.status() + "."
                     + (response.status() == 413 ? " Raise quarkus.http.limits.max-body-size, or the limit of a proxy." : ""));
         }
-        return new Failure(response.is("not-found") ? ExitCode.NOT_FOUND : ExitCode.REJECTED, List.of(), response.json());
+        return new CommandFailure(response.is("not-found") ? ExitCode.NOT_FOUND : ExitCode.REJECTED, List.of(),
+                response.json());
     }
 
-    private static Failure unknown(Request request, Map<String, String> reasons, Json laterProblem) {
+    private static CommandFailure unknown(Request request, Map<String, String> reasons, Json laterProblem) {
         List<String> lines = lines("The outcome is unknown: the change may have been made. To check, run: "
                 + request.howToCheck(), reasons);
         if (!laterProblem.isMissing()) {
             lines.add("The store rejected the retry: " + laterProblem.text("detail"));
         }
-        return new Failure(ExitCode.OUTCOME_UNKNOWN, lines, Json.MISSING);
+        return new CommandFailure(ExitCode.OUTCOME_UNKNOWN, lines, Json.MISSING);
     }
 
     private static List<String> lines(String summary, Map<String, String> reasons) {
@@ -134,7 +135,7 @@ public final class Store {
 
     /** The {@link System#nanoTime} until which a request that begins now is repeated. */
     public long deadline() {
-        return System.nanoTime() + exchange.timeout().toNanos();
+        return System.nanoTime() + transport.timeout().toNanos();
     }
 
     private static void pause() {

@@ -12,10 +12,10 @@ import io.quarkiverse.raftconfig.cli.client.Json;
  * A summary, and lists with headings. No stored text begins a line, so it can't end a code block in the comment of a pull
  * request, or be a command to a runner.
  */
-final class Sections {
+final class SectionedReport {
     private final List<String> lines = new ArrayList<>();
 
-    Sections(String summary) {
+    SectionedReport(String summary) {
         lines.add(summary);
     }
 

@@ -4,8 +4,8 @@ import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
-import io.quarkiverse.raftconfig.cli.client.Failure;
 import io.quarkiverse.raftconfig.cli.report.ProblemReport;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -16,12 +16,13 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Turns everything that can go wrong in a run into a message and an exit code. */
-record Errors(Session session) implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
+record ErrorHandler(
+        CommandContext context) implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
     @Override
     public int execute(ParseResult parsed) {
         try {
-            Failure.throwIfUndecoded("An argument", String.join(" ", parsed.originalArgs()));
-        } catch (Failure failure) {
+            CommandFailure.throwIfUndecoded("An argument", String.join(" ", parsed.originalArgs()));
+        } catch (CommandFailure failure) {
             return report(failure);
         }
         return new CommandLine.RunLast().execute(parsed);
@@ -37,7 +38,7 @@ record Errors(Session session) implements IExecutionStrategy, IParameterExceptio
             lines.add(error.getMessage() + ".");
         }
         lines.add("See " + error.getCommandLine().getCommandSpec().qualifiedName() + " --help.");
-        session.terminal().note(lines);
+        context.terminal().note(lines);
         return ExitCode.USAGE.number();
     }
 
@@ -54,20 +55,21 @@ record Errors(Session session) implements IExecutionStrategy, IParameterExceptio
 
     @Override
     public int handleExecutionException(Exception error, CommandLine line, ParseResult parsed) {
-        if (error instanceof Failure failure) {
+        if (error instanceof CommandFailure failure) {
             return report(failure);
         } else if (error instanceof InvalidPathException) {
-            return report(Failure.usage("The path of a file has invalid characters. Correct it, or set LC_ALL=C.UTF-8."));
+            return report(
+                    CommandFailure.usage("The path of a file has invalid characters. Correct it, or set LC_ALL=C.UTF-8."));
         }
-        error.printStackTrace(session.terminal().err());
+        error.printStackTrace(context.terminal().err());
         return ExitCode.BUG.number();
     }
 
-    private int report(Failure failure) {
-        session.terminal().note(failure.lines());
+    private int report(CommandFailure failure) {
+        context.terminal().note(failure.lines());
         if (!failure.problem().isMissing()) {
-            session.terminal().note(ProblemReport.of(failure.problem()));
-            session.show(failure.problem(), List::of);
+            context.terminal().note(ProblemReport.of(failure.problem()));
+            context.show(failure.problem(), List::of);
         }
         return failure.exitCode().number();
     }

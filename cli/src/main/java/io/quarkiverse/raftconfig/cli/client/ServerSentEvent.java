@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id empty if it has none
  */
-public record Event(String id, String name, Json data) {
+public record ServerSentEvent(String id, String name, Json data) {
 
     /** Null at the end of the stream. The store sends the data of an event in one line. */
-    static @Nullable Event read(BufferedReader stream) throws IOException {
+    static @Nullable ServerSentEvent read(BufferedReader stream) throws IOException {
         String id = "";
         String name = "";
         String data = "";
@@ -27,7 +27,7 @@ public record Event(String id, String name, Json data) {
             } else if (line.startsWith("data:")) {
                 data = value;
             } else if (line.isEmpty() && !data.isEmpty()) {
-                return new Event(id, name, Json.parse(data.getBytes(StandardCharsets.UTF_8)));
+                return new ServerSentEvent(id, name, Json.parse(data.getBytes(StandardCharsets.UTF_8)));
             }
         }
         return null;

@@ -5,14 +5,14 @@ import java.util.Arrays;
 import io.quarkiverse.raftconfig.cli.client.Json;
 
 /** Shows values and times in one line. */
-public final class Values {
+public final class ValueFormat {
     private static final String SECRET = "(secret)";
     private static final int IN_REPORTS_MAX = 200;
     private static final int IN_TABLES_MAX = 60;
     /** The characters that are shown before a difference. */
     private static final int CONTEXT = 40;
 
-    private Values() {
+    private ValueFormat() {
     }
 
     /** @param holder a property, change or plan */

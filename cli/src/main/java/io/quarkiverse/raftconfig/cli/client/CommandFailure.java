@@ -9,27 +9,27 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Ends a command, with a message for the user and an exit code. */
-public final class Failure extends RuntimeException {
+public final class CommandFailure extends RuntimeException {
     private static final char REPLACEMENT = 0xFFFD;
 
     private final ExitCode exitCode;
     private final List<String> lines;
     private final Json problem;
 
-    public Failure(ExitCode exitCode, String... lines) {
+    public CommandFailure(ExitCode exitCode, String... lines) {
         this(exitCode, List.of(lines), Json.MISSING);
     }
 
     /** @param problem the response of the store, which is shown after the lines */
-    Failure(ExitCode exitCode, List<String> lines, Json problem) {
+    CommandFailure(ExitCode exitCode, List<String> lines, Json problem) {
         super(String.join(" ", lines), null, false, false);
         this.exitCode = exitCode;
         this.lines = List.copyOf(lines);
         this.problem = problem;
     }
 
-    public static Failure usage(String... lines) {
-        return new Failure(ExitCode.USAGE, lines);
+    public static CommandFailure usage(String... lines) {
+        return new CommandFailure(ExitCode.USAGE, lines);
     }
 
     /**
@@ -44,7 +44,7 @@ public final class Failure extends RuntimeException {
     }
 
     /** @param action such as {@code read} */
-    public static Failure ofFile(String action, Path file, IOException cause) {
+    public static CommandFailure ofFile(String action, Path file, IOException cause) {
         String reason = cause instanceof FileSystemException known ? known.getReason() : cause.getMessage();
         if (cause instanceof NoSuchFileException) {
             reason = "no such file or directory. Check the path";

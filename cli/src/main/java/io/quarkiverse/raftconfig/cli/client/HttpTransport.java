@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout how long the store may work on a request
  * @param tls null to trust the certificates that Java trusts
  */
-record Exchange(Duration timeout, @Nullable SSLSocketFactory tls) {
+record HttpTransport(Duration timeout, @Nullable SSLSocketFactory tls) {
     private static final int CONNECT_MILLIS_MAX = 5_000;
     /** The store answers by itself after the timeout. Trials send an event at least every 5 seconds. */
     private static final int GRACE_MILLIS = 6_000;
@@ -145,7 +145,7 @@ record Exchange(Duration timeout, @Nullable SSLSocketFactory tls) {
     /** The last event of a trial is the response. A watch has none: it ends in some way, and its caller continues it. */
     private static Response listen(BufferedReader stream, Request request) throws IOException {
         try {
-            for (Event event = Event.read(stream); event != null; event = Event.read(stream)) {
+            for (ServerSentEvent event = ServerSentEvent.read(stream); event != null; event = ServerSentEvent.read(stream)) {
                 if (event.name().equals("result")) {
                     return new Response(Integer.parseInt(event.data().text("status")), "", new byte[0],
                             event.data().at("body"));

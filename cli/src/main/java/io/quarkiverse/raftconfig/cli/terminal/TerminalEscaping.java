@@ -5,23 +5,24 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 
 /** Makes characters visible that could control a terminal, or hide a part of the text. */
-final class Escapes {
-    private Escapes() {
+final class TerminalEscaping {
+    private TerminalEscaping() {
     }
 
     /** For one line of a report or a table. The runners of GitHub and Azure would take {@code ##[} for a command. */
     static String line(String text) {
-        return replace(text, Escapes::isInvisible, it -> String.format(Locale.ROOT, "<U+%04X>", it)).replace("##[", "## [");
+        return replace(text, TerminalEscaping::isInvisible, it -> String.format(Locale.ROOT, "<U+%04X>", it)).replace("##[",
+                "## [");
     }
 
     /** For JSON in one line, which keeps its meaning. */
     static String json(String text) {
-        return replace(text, Escapes::isInvisible, Escapes::unicode).replace("##[", "#" + unicode('#') + "[");
+        return replace(text, TerminalEscaping::isInvisible, TerminalEscaping::unicode).replace("##[", "#" + unicode('#') + "[");
     }
 
     /** For a value or a file. It keeps line feeds, tabs, and the invisible characters that scripts and emojis need. */
     static String document(String text) {
-        return replace(text, it -> Character.isISOControl(it) && it != '\n' && it != '\t', Escapes::unicode);
+        return replace(text, it -> Character.isISOControl(it) && it != '\n' && it != '\t', TerminalEscaping::unicode);
     }
 
     private static boolean isInvisible(int codePoint) {
