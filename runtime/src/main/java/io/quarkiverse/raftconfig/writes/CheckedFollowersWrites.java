@@ -114,7 +114,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
             PublishedState now = state.get();
             if (to.revision() <= now.revision()) {
                 now.diff(now.revision(), to.revision(), to.prefix()).forEach(it -> require(it.name()));
-                if (Encoding.needsTransaction(to, now)) {
+                if (CommandEncoder.needsTransaction(to, now)) {
                     throw refused("the rollback concerns proposals or planned secrets. Send it to a member");
                 }
             }

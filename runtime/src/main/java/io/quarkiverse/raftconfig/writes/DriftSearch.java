@@ -20,11 +20,12 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /**
- * {@link Rule#DRIFT}: finds what others have changed among the properties that an import would change. A property shows by its
+ * {@link WriteRule#DRIFT}: finds what others have changed among the properties that an import would change. A property shows by
+ * its
  * mark who has written it. Only the history shows a removal; after that, the count in the last mark shows that there was one.
  */
 public final class DriftSearch {
-    private final SourceMarks marks;
+    private final ImportSourceMarks marks;
     /**
      * The properties after the last import, or the oldest in the history if these are later. The current ones before the first.
      */
@@ -36,10 +37,10 @@ public final class DriftSearch {
     /** The names that other sources have written since {@link #base}, with the value that they had there. */
     private final Set<String> takenOver = new HashSet<>();
 
-    public DriftSearch(SourceMarks marks) {
+    public DriftSearch(ImportSourceMarks marks) {
         this.marks = marks;
         VisibleState state = marks.state;
-        SourceMarks.LastImport last = marks.last;
+        ImportSourceMarks.LastImport last = marks.last;
         this.base = state.lastingAt(last == null ? state.revision() : Math.max(last.revision(), state.oldestRevision() - 1));
         this.lost = last == null ? 0 : last.count() - marks.markedIn(base).count();
         state.plans().forEach(it -> plans.put(it.name(), it));
@@ -54,10 +55,10 @@ public final class DriftSearch {
                 });
     }
 
-    static void check(Write write, Basis basis) {
-        ImportSource source = write.guards().source();
-        List<Drift> drift = source == null ? List.of()
-                : new DriftSearch(new SourceMarks(source, basis.visible(), basis.encryption().names()))
+    static void check(Write write, WriteContext context) {
+        ImportSource source = write.importLimits().source();
+        List<ImportDrift> drift = source == null ? List.of()
+                : new DriftSearch(new ImportSourceMarks(source, context.visible(), context.encryption().names()))
                         .overwrittenBy(write.transaction().changes());
         if (!drift.isEmpty()) {
             throw new ChangedByOthers(drift);
@@ -65,8 +66,8 @@ public final class DriftSearch {
     }
 
     /** Sorted by name. */
-    public List<Drift> overwrittenBy(List<Change> changes) {
-        List<Drift> found = new ArrayList<>();
+    public List<ImportDrift> overwrittenBy(List<Change> changes) {
+        List<ImportDrift> found = new ArrayList<>();
         List<String> absent = new ArrayList<>();
         for (Change change : changes) {
             String name = change.name();
@@ -76,17 +77,18 @@ public final class DriftSearch {
                 continue;
             }
             if (plan != null && !marks.source.hasMarked(plan.comment())) {
-                found.add(new Drift(name, Drift.Kind.PLANNED,
-                        new Drift.Author(plan.revision(), plan.by(), plan.at(), plan.comment())));
+                found.add(new ImportDrift(name, ImportDrift.Kind.PLANNED,
+                        new ImportDrift.Author(plan.revision(), plan.by(), plan.at(), plan.comment())));
             } else if (present == null) {
                 absent.add(name);
             } else if (!isOfSource(present)) {
-                found.add(new Drift(name, Drift.Kind.WRITTEN,
-                        new Drift.Author(present.revision(), present.modifiedBy(), present.modifiedAt(), present.comment())));
+                found.add(new ImportDrift(name, ImportDrift.Kind.WRITTEN,
+                        new ImportDrift.Author(present.revision(), present.modifiedBy(), present.modifiedAt(),
+                                present.comment())));
             }
         }
         found.addAll(removed(absent));
-        found.sort(Comparator.comparing(Drift::name));
+        found.sort(Comparator.comparing(ImportDrift::name));
         return found;
     }
 
@@ -104,8 +106,8 @@ public final class DriftSearch {
     }
 
     /** @param absent names that the file has, and the store does not */
-    private List<Drift> removed(List<String> absent) {
-        List<Drift> found = new ArrayList<>();
+    private List<ImportDrift> removed(List<String> absent) {
+        List<ImportDrift> found = new ArrayList<>();
         long unexplained = lost;
         // Earlier removals count at the first import, and if the last one has kept some. In all other cases it has accepted them.
         boolean hasEarlierRemovals = marks.last == null || lost > 0;
@@ -113,14 +115,14 @@ public final class DriftSearch {
             Revision removal = lastChanges.get(name);
             boolean isSinceBase = base.get(name).isPresent();
             if (removal != null && !marks.source.hasMarked(removal.comment()) && (isSinceBase || hasEarlierRemovals)) {
-                found.add(new Drift(name, Drift.Kind.REMOVED,
-                        new Drift.Author(removal.revision(), removal.by(), removal.at(), removal.comment())));
+                found.add(new ImportDrift(name, ImportDrift.Kind.REMOVED,
+                        new ImportDrift.Author(removal.revision(), removal.by(), removal.at(), removal.comment())));
                 unexplained -= isSinceBase ? 0 : 1;
             }
         }
         if (unexplained > 0 && !marks.state.reaches(0)) {
             absent.stream().filter(it -> !lastChanges.containsKey(it))
-                    .forEach(it -> found.add(new Drift(it, Drift.Kind.UNKNOWN, null)));
+                    .forEach(it -> found.add(new ImportDrift(it, ImportDrift.Kind.UNKNOWN, null)));
         }
         return found;
     }

@@ -166,14 +166,14 @@ public final class DuePlans {
             if (due.droppedBecause() != null) {
                 RaftConfigLog.LOG.planDropped(String.join(", ", due.names()), due.droppedBecause());
             }
-            written();
+            completed();
         }, failure -> {
             if (kind == Write.Kind.BEGIN && isNotAllowed(failure)) {
                 // The message has the rule, but not the value.
                 write(due.dropped(String.valueOf(failure.getMessage())));
             } else if (failure instanceof RevisionMismatch
                     && due.transaction().expectedRevision() == Transaction.ANY_REVISION) {
-                written();
+                completed();
             } else {
                 postpone(due.transaction());
             }
@@ -188,10 +188,10 @@ public final class DuePlans {
 
     private synchronized void postpone(Transaction due) {
         due.changes().stream().map(Transaction.Change::name).filter(Plans::isPlan).forEach(postponed::add);
-        written();
+        completed();
     }
 
-    private synchronized void written() {
+    private synchronized void completed() {
         writing = false;
         changed();
     }

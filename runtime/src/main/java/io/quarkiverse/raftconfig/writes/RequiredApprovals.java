@@ -8,7 +8,10 @@ import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
-/** {@link Rule#APPROVAL} and {@link Rule#PROPOSABLE}: a write of properties in {@code names.approval} becomes a proposal. */
+/**
+ * {@link WriteRule#APPROVAL} and {@link WriteRule#PROPOSABLE}: a write of properties in {@code names.approval} becomes a
+ * proposal.
+ */
 record RequiredApprovals(NameRules names) {
     /** The same write, to be proposed if it must be. If an administrator leaves out the approval, the comment says so. */
     Write checked(Write write) {
@@ -25,9 +28,9 @@ record RequiredApprovals(NameRules names) {
             // A dry run shows which changes need it.
             return write.with(Write.Option.PROPOSED, !write.is(Write.Option.DRY_RUN));
         }
-        Write explained = Exemption.FROM_APPROVAL.granted(write, listed);
+        Write explained = AdminExemption.FROM_APPROVAL.granted(write, listed);
         if (!write.is(Write.Option.DRY_RUN)) {
-            Audit.done(write.transaction().by(), "writes without approval: " + PropertyName.shortened(listed, name -> name));
+            AuditLog.done(write.transaction().by(), "writes without approval: " + PropertyName.shortened(listed, name -> name));
         }
         return explained;
     }
@@ -42,7 +45,7 @@ record RequiredApprovals(NameRules names) {
             throw new RejectedWrite(RejectedWrite.Reason.NO_AUTHOR,
                     "A change that a second person approves needs an author, but the caller has no name");
         } else if (!transaction.compares().isEmpty() || !transaction.otherwise().isEmpty()) {
-            throw Rejections.refused("compare", "is not possible for changes that a second person must approve "
+            throw WriteErrors.refused("compare", "is not possible for changes that a second person must approve "
                     + "(quarkus.raft-config.names.approval or names.application-approval). Send the changes without it");
         } else if (trial != null && (trial.leavesOut() || trial.acceptsUnjudged())) {
             throw RejectedWrite.invalid(trial.leavesOut() ? "leaveOut" : "unjudged",

@@ -15,7 +15,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /**
- * {@link Rule#REQUIRED_TRIAL}: rejects new values of the properties in {@code names.trial} if the write has no trial. In an
+ * {@link WriteRule#REQUIRED_TRIAL}: rejects new values of the properties in {@code names.trial} if the write has no trial. In
+ * an
  * emergency, people can undo a change, and administrators can give a reason instead.
  */
 public record RequiredTrials(WriteValidator validator) {
@@ -28,9 +29,9 @@ public record RequiredTrials(WriteValidator validator) {
         if (write.is(Write.Option.WITHOUT_TRIAL)) {
             // Even if the value is not new: a retry must be the same write.
             List<String> listed = write.changes().map(Change::name).filter(validator::needsTrial).distinct().toList();
-            return listed.isEmpty() ? write : Exemption.FROM_TRIAL.granted(write, listed);
+            return listed.isEmpty() ? write : AdminExemption.FROM_TRIAL.granted(write, listed);
         } else if (!write.is(Write.Option.DRY_RUN)) {
-            Rejections.refuse(write.changes().flatMap(it -> Stream.ofNullable(problem(it, write, state))
+            WriteErrors.refuse(write.changes().flatMap(it -> Stream.ofNullable(problem(it, write, state))
                     .map(problem -> new Violation(PropertyName.printable(it.name()), problem))).distinct().toList());
         }
         return write;

@@ -23,54 +23,54 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 
-/** The code of each {@link Rule}: the short ones are here, the others have a class. */
+/** The code of each {@link WriteRule}: the short ones are here, the others have a class. */
 final class RuleChecks {
     /** A stored plan has four digits for the year. */
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
     private final WriteValidator validator;
     private final SecretReaders secretReaders;
-    private final Retries retries;
+    private final RetryDetector retries;
     private final RequiredTrials trials;
     private final RequiredApprovals approvals;
-    private final StartAfterWrite nextStart;
+    private final NextStartRule nextStart;
 
-    RuleChecks(WriteValidator validator, SecretReaders secretReaders, Retries retries) {
+    RuleChecks(WriteValidator validator, SecretReaders secretReaders, RetryDetector retries) {
         this.retries = retries;
         this.validator = validator;
         this.secretReaders = secretReaders;
         this.trials = new RequiredTrials(validator);
         this.approvals = new RequiredApprovals(validator.names());
-        this.nextStart = new StartAfterWrite(validator.values());
+        this.nextStart = new NextStartRule(validator.values());
     }
 
     /** Throws if {@code write} violates {@code rule}. Returns the write, to which the rule may have added something. */
-    Write apply(Rule rule, Write write, Basis basis, Verdicts verdicts) {
-        UsageRules usage = new UsageRules(validator, write, basis, verdicts);
+    Write apply(WriteRule rule, Write write, WriteContext context, Verdicts verdicts) {
+        UsageRules usage = new UsageRules(validator, write, context, verdicts);
         return switch (rule) {
-            case TIMES -> passing(write, () -> checkTimes(write, basis));
+            case TIMES -> passing(write, () -> checkTimes(write, context));
             case KEY -> passing(write, () -> requireKey(write));
-            case IF_MATCH -> guarded(write, retries.beforeFirstAttempt(write, basis));
-            case REQUIRED_TRIAL -> trials.checked(write, basis.visible());
+            case IF_MATCH -> guarded(write, retries.beforeFirstAttempt(write, context));
+            case REQUIRED_TRIAL -> trials.checked(write, context.visible());
             case APPROVAL -> approvals.checked(write);
             case RESERVED_NAMES -> passing(write, () -> refuseReservedNames(write));
             case PROPOSABLE -> passing(write, () -> RequiredApprovals.checkProposable(write));
             case SIZE -> passing(write, () -> validator.checkSizes(write));
-            case NAMES -> passing(write, () -> validator.checkNames(write, basis));
-            case TYPES -> passing(write, () -> validator.checkTypes(write, basis));
-            case NEW_VALUES -> passing(write, () -> validator.checkNewValues(write, basis));
+            case NAMES -> passing(write, () -> validator.checkNames(write, context));
+            case TYPES -> passing(write, () -> validator.checkTypes(write, context));
+            case NEW_VALUES -> passing(write, () -> validator.checkNewValues(write, context));
             case RIGHTS -> passing(write,
                     () -> write.rights().requireWrite(write.concerned().map(Change::name).distinct().toList()));
-            case CONDITIONS -> passing(write, () -> checkConditions(write, basis));
-            case DRIFT -> passing(write, () -> DriftSearch.check(write, basis));
+            case CONDITIONS -> passing(write, () -> checkConditions(write, context));
+            case DRIFT -> passing(write, () -> DriftSearch.check(write, context));
             case REMOVALS -> passing(write, () -> checkRemovals(write));
-            case PLANNABLE -> passing(write, () -> checkPlannable(write, basis));
-            case NEXT_START -> passing(write, () -> nextStart.check(write, basis));
+            case PLANNABLE -> passing(write, () -> checkPlannable(write, context));
+            case NEXT_START -> passing(write, () -> nextStart.check(write, context));
             // It needs the network, so it is a step of the Writer.
             case OTHER_APPLICATIONS -> write;
             case KNOWN_NAMES -> passing(write, usage::checkKnown);
             case USED_NAMES -> passing(write, usage::checkUsed);
-            case READABLE_SECRETS -> passing(write, () -> secretReaders.check(write, basis, verdicts));
+            case READABLE_SECRETS -> passing(write, () -> secretReaders.check(write, context, verdicts));
             case CHECKED -> passing(write, usage::requireChecks);
             case TRIABLE -> passing(write, usage::checkTriable);
         };
@@ -83,7 +83,7 @@ final class RuleChecks {
 
     /** Whether the rules of {@code write} need the current state: this node may lag behind. */
     boolean needCurrentState(Write write) {
-        return Policy.of(write.kind(), write.origin()).stream().anyMatch(rule -> switch (rule) {
+        return WritePolicy.of(write.kind(), write.origin()).stream().anyMatch(rule -> switch (rule) {
             case CONDITIONS -> write.transaction().changes().stream().anyMatch(it -> isGuard(it, write));
             case PLANNABLE -> !write.schedule().isNow();
             case NEXT_START -> nextStart.mayReject(write);
@@ -105,20 +105,20 @@ final class RuleChecks {
         }
     }
 
-    private static void checkTimes(Write write, Basis basis) {
+    private static void checkTimes(Write write, WriteContext context) {
         if (!write.schedule().isNow() && !write.transaction().compares().isEmpty()) {
-            throw Rejections.refused(write.schedule().isLater() ? "at" : "until",
+            throw WriteErrors.refused(write.schedule().isLater() ? "at" : "until",
                     "is not possible for a transaction with a comparison");
         } else if (!write.schedule().isNow() && write.transaction().idempotencyKey() == null) {
-            requireFuture(write, basis);
+            requireFuture(write, context);
         }
     }
 
-    private static void requireFuture(Write write, Basis basis) {
-        Schedule schedule = write.schedule();
+    private static void requireFuture(Write write, WriteContext context) {
+        WriteSchedule schedule = write.schedule();
         boolean isHttp = write.origin() == Write.Origin.HTTP;
         TrialBeforeWrite trial = isHttp ? write.trial() : null;
-        Instant now = trial == null ? basis.now().wall() : basis.now().wall().plus(trial.duration());
+        Instant now = trial == null ? context.now().wall() : context.now().wall().plus(trial.duration());
         Instant begin = schedule.begin(now);
         Instant end = schedule.until() == null ? null : schedule.until().from(begin);
         String future = isHttp ? "must be in the future" : "must be a time in the future";
@@ -128,7 +128,7 @@ final class RuleChecks {
             throw tooLate(write, "until",
                     schedule.isLater() ? "must be later than at" : trial == null ? future : "must be after the trial");
         } else if ((end == null ? begin : end).isAfter(LATEST)) {
-            throw Rejections.refused(begin.isAfter(LATEST) ? "at" : "until", "must be before the year 10000");
+            throw WriteErrors.refused(begin.isAfter(LATEST) ? "at" : "until", "must be before the year 10000");
         }
     }
 
@@ -137,21 +137,22 @@ final class RuleChecks {
             return RejectedWrite.conflict("It is too late for proposal " + proposal.revision() + ": " + field + " " + message
                     + ". Propose the change again");
         }
-        return write.origin() == Write.Origin.HTTP ? RejectedWrite.invalid(field, message) : Rejections.refused(field, message);
+        return write.origin() == Write.Origin.HTTP ? RejectedWrite.invalid(field, message)
+                : WriteErrors.refused(field, message);
     }
 
     /**
      * Without {@code If-Match}, a secret can only be created and not overwritten, because the client can't have read its value.
      * An expectation also covers a secret that is created while this write is in progress.
      */
-    private Write guarded(Write write, Basis basis) {
+    private Write guarded(Write write, WriteContext context) {
         if (!write.is(Write.Option.UNCONDITIONAL)) {
             return write;
         } else if (write.kind() == Write.Kind.IMPORT) {
             throw new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, "An import must name the revision that the file is "
                     + "based on: send the ETag of the export or of GET /properties as If-Match");
         }
-        Predicate<Change> putsSecret = needingIfMatch(write, basis);
+        Predicate<Change> putsSecret = needingIfMatch(write, context);
         UnaryOperator<Change> onlyIfAbsent = it -> putsSecret.test(it) ? new Change(it.name(), it.value(), Expectation.absent())
                 : it;
         Change secret = write.concerned().filter(putsSecret).findFirst().orElse(null);
@@ -170,19 +171,21 @@ final class RuleChecks {
     }
 
     /** The caller could read a value that was in clear text until now, so that one needs no {@code If-Match}. */
-    private Predicate<Change> needingIfMatch(Write write, Basis basis) {
-        Predicate<String> wasSecret = basis.stored().encryptedNames().or(basis.secretNamesIn(write));
-        Predicate<String> isNewSecret = basis.secretsIn(write).and(name -> basis.stored().find(name) == null);
+    private Predicate<Change> needingIfMatch(Write write, WriteContext context) {
+        Predicate<String> wasSecret = context.stored().encryptedNames().or(context.secretNamesIn(write));
+        Predicate<String> isNewSecret = context.secretsIn(write).and(name -> context.stored().find(name) == null);
         return change -> change.value() != null && wasSecret.or(isNewSecret).test(change.name());
     }
 
-    /** Whether {@link Rule#IF_MATCH} has added the expectation of {@code change}. */
+    /** Whether {@link WriteRule#IF_MATCH} has added the expectation of {@code change}. */
     private static boolean isGuard(Change change, Write write) {
         return write.is(Write.Option.UNCONDITIONAL) && write.target() == null
                 && change.expectation() instanceof Expectation.Absent;
     }
 
-    /** The same failure, unless {@link Rule#IF_MATCH} has caused it: then the caller learns how to overwrite the secret. */
+    /**
+     * The same failure, unless {@link WriteRule#IF_MATCH} has caused it: then the caller learns how to overwrite the secret.
+     */
     static Throwable explained(Throwable failure, Write write) {
         return failure instanceof RevisionMismatch mismatch
                 && write.changes().anyMatch(it -> it.name().equals(mismatch.name()) && isGuard(it, write))
@@ -197,13 +200,13 @@ final class RuleChecks {
         List<String> names = write.changes().map(Change::name).filter(it -> InternalNames.contain(it) && !Token.isStored(it))
                 .toList();
         if (write.origin() == Write.Origin.HTTP) {
-            Rejections.refuse(names.stream().filter(Proposal::isStored).map(it -> new Violation(PropertyName.printable(it),
+            WriteErrors.refuse(names.stream().filter(Proposal::isStored).map(it -> new Violation(PropertyName.printable(it),
                     "is a part of a proposal. GET /proposals lists it. Approve it with POST /proposals/{revision}/approval, "
                             + "or end it with DELETE /proposals/{revision}"))
                     .toList());
         }
         if (write.kind() != Write.Kind.IMPORT) {
-            Rejections.refuse(names.stream().map(it -> new Violation(PropertyName.printable(it),
+            WriteErrors.refuse(names.stream().map(it -> new Violation(PropertyName.printable(it),
                     "is reserved for planned changes and proposals. Write "
                             + PropertyName.printable(InternalNames.propertyOf(it))
                             + " instead, with ?at= or ?until= (in Java, withAt or withUntil) to plan its change"))
@@ -212,47 +215,48 @@ final class RuleChecks {
     }
 
     /** The state checks them again, and those of all other writes, when it applies the write. */
-    private static void checkConditions(Write write, Basis basis) {
+    private static void checkConditions(Write write, WriteContext context) {
         Transaction transaction = write.transaction();
         if (write.kind() == Write.Kind.IMPORT) {
             boolean isSentInVain = transaction.idempotencyKey() == null || transaction.changes().isEmpty();
             long expected = transaction.expectedRevision();
-            if (isSentInVain && expected != Transaction.ANY_REVISION && expected != basis.stored().revision()) {
-                throw new RevisionMismatch(Outcome.WHOLE_STATE, basis.stored().revision());
+            if (isSentInVain && expected != Transaction.ANY_REVISION && expected != context.stored().revision()) {
+                throw new RevisionMismatch(Outcome.WHOLE_STATE, context.stored().revision());
             }
         } else if (!write.schedule().isNow() || transaction.changes().stream().anyMatch(it -> isGuard(it, write))) {
-            Rejections.throwIfRejected(basis.preview(transaction), transaction);
+            WriteErrors.throwIfRejected(context.preview(transaction), transaction);
         }
     }
 
     private static void checkRemovals(Write write) {
         List<Change> removals = write.changes().filter(it -> it.value() == null).toList();
-        if (removals.size() > write.guards().removalsMax()) {
-            throw Rejections.refused("maxRemovals", "is " + write.guards().removalsMax() + ", but the import would remove "
-                    + removals.size() + ": " + PropertyName.shortened(removals, Change::name)
-                    + ". Check the file, or raise maxRemovals");
+        if (removals.size() > write.importLimits().removalsMax()) {
+            throw WriteErrors.refused("maxRemovals",
+                    "is " + write.importLimits().removalsMax() + ", but the import would remove "
+                            + removals.size() + ": " + PropertyName.shortened(removals, Change::name)
+                            + ". Check the file, or raise maxRemovals");
         }
     }
 
-    private static void checkPlannable(Write write, Basis basis) {
+    private static void checkPlannable(Write write, WriteContext context) {
         if (write.schedule().isNow()) {
             return;
         } else if (write.transaction().idempotencyKey() != null) {
             // Only now is it known not to be a retry, whose times may be over.
-            requireFuture(write, basis);
+            requireFuture(write, context);
         }
         for (Change change : write.transaction().changes()) {
             // A property has one plan, and a begin would replace the end.
-            PlannedChange planned = basis.visible().planOf(change.name());
+            PlannedChange planned = context.visible().planOf(change.name());
             if (write.schedule().isLater() && planned != null && planned.kind() == PlannedChange.Kind.END) {
-                throw Rejections.refused(change.name(), "has a value that ends at " + planned.at()
+                throw WriteErrors.refused(change.name(), "has a value that ends at " + planned.at()
                         + ". No other change can be planned before that: wait, or cancel the end");
             }
             // Otherwise it would count as absent, and the end would remove it.
-            for (Property needed : Plans.withItsPlan(basis.stored(), change.name())) {
-                if (basis.encryption().clear(needed) == null) {
-                    throw Rejections.refused(change.name(), "can't be planned, because its earlier value "
-                            + basis.encryption().whyUnreadable(needed.value()));
+            for (Property needed : Plans.withItsPlan(context.stored(), change.name())) {
+                if (context.encryption().clear(needed) == null) {
+                    throw WriteErrors.refused(change.name(), "can't be planned, because its earlier value "
+                            + context.encryption().whyUnreadable(needed.value()));
                 }
             }
         }

@@ -35,29 +35,29 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Finds the running applications that read a secret, and could not decrypt it. May block. */
 record SecretReaders(Node node, WriteValidator validator) {
-    /** {@link Rule#READABLE_SECRETS}. */
-    void check(Write write, Basis basis, Verdicts verdicts) {
+    /** {@link WriteRule#READABLE_SECRETS}. */
+    void check(Write write, WriteContext context, Verdicts verdicts) {
         List<String> names = write.concerned().filter(it -> it.value() != null).map(Change::name)
-                .filter(basis.secretsIn(write)).distinct().toList();
+                .filter(context.secretsIn(write)).distinct().toList();
         if (write.is(Write.Option.ACCEPTS_UNREADABLE)) {
             write.rights().requireAdmin("a write with unreadable=accept");
             return;
         }
-        Rejections.refuse(names.isEmpty() ? List.of() : withheld(names, basis, verdicts));
-        Rejections.refuse(write.changes().filter(it -> it.value() == null).map(Change::name)
-                .flatMap(name -> Stream.ofNullable(revealedBy(name, basis, verdicts))).toList());
+        WriteErrors.refuse(names.isEmpty() ? List.of() : withheld(names, context, verdicts));
+        WriteErrors.refuse(write.changes().filter(it -> it.value() == null).map(Change::name)
+                .flatMap(name -> Stream.ofNullable(revealedBy(name, context, verdicts))).toList());
         if (!names.isEmpty() && write.target() instanceof Target.EarlierRevision earlier) {
-            Rejections.refuse(keysAt(earlier, basis).entrySet().stream()
+            WriteErrors.refuse(keysAt(earlier, context).entrySet().stream()
                     .flatMap(it -> withoutKey(it.getKey(), it.getValue(), verdicts).stream()).toList());
         } else if (!names.isEmpty()) {
-            ValueKey key = validator.encryption().choose(basis.stored()).key();
-            Rejections.refuse(key == null ? List.of() : withoutKey(key.id(), names, verdicts));
+            ValueKey key = validator.encryption().choose(context.stored()).key();
+            WriteErrors.refuse(key == null ? List.of() : withoutKey(key.id(), names, verdicts));
         }
     }
 
     /** The shared secrets among {@code names} that an application reads although one of its tokens excludes them. */
-    private List<Violation> withheld(List<String> names, Basis basis, Verdicts verdicts) {
-        List<Scope> scopes = Token.in(basis.stored()).stream().map(Token::scope).toList();
+    private List<Violation> withheld(List<String> names, WriteContext context, Verdicts verdicts) {
+        List<Scope> scopes = Token.in(context.stored()).stream().map(Token::scope).toList();
         List<Violation> violations = new ArrayList<>();
         for (String name : names) {
             Set<String> excluded = scopes.stream().filter(it -> it.excludesSecret(name)).map(Scope::application)
@@ -77,19 +77,19 @@ record SecretReaders(Node node, WriteValidator validator) {
     }
 
     /** Null unless the removal of the own property {@code name} leaves its application with a shared secret that it lacks. */
-    private @Nullable Violation revealedBy(String name, Basis basis, Verdicts verdicts) {
+    private @Nullable Violation revealedBy(String name, WriteContext context, Verdicts verdicts) {
         String application = Name.of(name).profile();
         String plain = Name.of(name).withoutProfile();
-        if (application == null || basis.visible().find(name) == null) {
+        if (application == null || context.visible().find(name) == null) {
             return null;
         }
         return verdicts.findings(name).entrySet().stream()
                 .filter(it -> it.getKey().application().equals(application) && it.getValue().usage().isUsed())
                 .flatMap(it -> Stream.concat(it.getKey().profiles().stream().filter(profile -> !profile.equals(application))
                         .map(profile -> Name.withProfile(profile, plain)), Stream.of(plain))
-                        .flatMap(shared -> basis.visible().get(shared).stream()).limit(1))
+                        .flatMap(shared -> context.visible().get(shared).stream()).limit(1))
                 .filter(validator.encryption()::isSecret)
-                .filter(shared -> basis.visible().tokens().stream().map(Token::scope)
+                .filter(shared -> context.visible().tokens().stream().map(Token::scope)
                         .anyMatch(scope -> scope.application().equals(application) && !scope.readsSharedSecrets()))
                 .findFirst()
                 .map(shared -> new Violation(PropertyName.printable(name), "hides the shared secret "
@@ -100,9 +100,9 @@ record SecretReaders(Node node, WriteValidator validator) {
     }
 
     /** A rollback brings values back as they were stored. Returns their names by the id of their key. */
-    private static SortedMap<Integer, SortedSet<String>> keysAt(Target.EarlierRevision earlier, Basis basis) {
+    private static SortedMap<Integer, SortedSet<String>> keysAt(Target.EarlierRevision earlier, WriteContext context) {
         SortedMap<Integer, SortedSet<String>> names = new TreeMap<>();
-        for (PropertyChange change : basis.stored().back(earlier.revision(), earlier.prefix(), basis.now())) {
+        for (PropertyChange change : context.stored().back(earlier.revision(), earlier.prefix(), context.now())) {
             EncryptedValue value = change.after() == null ? null : EncryptedValue.parse(change.after().value());
             if (value != null && !Proposal.isStored(change.name())) {
                 names.computeIfAbsent(value.keyId(), id -> new TreeSet<>()).add(InternalNames.propertyOf(change.name()));

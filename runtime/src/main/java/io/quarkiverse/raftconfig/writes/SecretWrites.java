@@ -51,12 +51,12 @@ final class SecretWrites {
     }
 
     /** {@code transaction} with encrypted secrets. It is a command of {@code write}, which must have passed all checks. */
-    CompletableFuture<Transaction> encrypted(Transaction transaction, Write write, Basis basis, Deadline deadline) {
+    CompletableFuture<Transaction> encrypted(Transaction transaction, Write write, WriteContext context, Deadline deadline) {
         // Leaves half of the time for the write itself.
         long halfAtMillis = node.nowMillis() + deadline.leftMillis() / 2;
         boolean isRequired = (write.is(Write.Option.SECRET) || node.status().reads(FeatureLevel.LASTING_SECRETS))
-                && Encryption.hasSecret(transaction, basis.markedIn(write));
-        return encrypted(transaction, basis.secretsIn(write), isRequired, deadline,
+                && Encryption.hasSecret(transaction, context.markedIn(write));
+        return encrypted(transaction, context.secretsIn(write), isRequired, deadline,
                 new Deadline(node, Math.min(meeting.atMillis(), halfAtMillis)));
     }
 
@@ -87,7 +87,7 @@ final class SecretWrites {
 
     private Transaction inClearText(Transaction transaction, boolean isRequired, String why) {
         if (isRequired) {
-            throw Rejections.refused("secret", "can't be encrypted, so nothing was written: " + why);
+            throw WriteErrors.refused("secret", "can't be encrypted, so nothing was written: " + why);
         }
         encryption.storesClearText(why);
         return transaction;
@@ -105,12 +105,12 @@ final class SecretWrites {
     }
 
     /** The result of a dry run or a plan has the caller's own values. Over HTTP, those of secrets are not shown again. */
-    static Written masked(Written written, Write write, Basis basis) {
-        if (write.origin() != Write.Origin.HTTP || !(written.outcome() instanceof Outcome.Applied applied)
+    static CompletedWrite masked(CompletedWrite completed, Write write, WriteContext context) {
+        if (write.origin() != Write.Origin.HTTP || !(completed.outcome() instanceof Outcome.Applied applied)
                 || applied.results().isEmpty()) {
-            return written;
+            return completed;
         }
-        Predicate<String> isMarked = basis.markedIn(write);
+        Predicate<String> isMarked = context.markedIn(write);
         List<Outcome.Result> results = applied.results().stream().map(result -> {
             Property it = result.property();
             return it == null || EncryptedValue.isEncrypted(it.value()) || !isMarked.test(it.name()) ? result
@@ -118,7 +118,7 @@ final class SecretWrites {
                             it.createdRevision(), it.version(), it.modifiedBy(), it.modifiedAt(), it.comment()),
                             result.existed());
         }).toList();
-        return written.with(new Outcome.Applied(applied.revision(), applied.succeeded(), results, applied.repeated()));
+        return completed.with(new Outcome.Applied(applied.revision(), applied.succeeded(), results, applied.repeated()));
     }
 
     private static Transaction bounded(Transaction encrypted) {

@@ -84,7 +84,7 @@ public record StoredSecrets(NodeCalls calls, WriteValidator validator, boolean a
             return CompletableFuture.completedFuture(null);
         }
         return calls.askingOthers(() -> Inquiry.ofUsage(state.revision(), names.stream()), false, true, deadline)
-                .thenAccept(verdicts -> Rejections
+                .thenAccept(verdicts -> WriteErrors
                         .refuse(new SecretReaders(calls.node(), validator).withoutKey(key.id(), names, verdicts)));
     }
 

@@ -37,26 +37,26 @@ final class TargetChanges {
     private TargetChanges() {
     }
 
-    /** The same write, with its changes in {@code basis}. */
-    static Write of(Write write, Basis basis) {
+    /** The same write, with its changes in {@code context}. */
+    static Write of(Write write, WriteContext context) {
         Target target = write.target();
         if (target instanceof Target.EarlierRevision earlier) {
-            return write.changing(back(earlier, write.origin(), basis));
+            return write.changing(back(earlier, write.origin(), context));
         } else if (target instanceof Target.OpenProposal open) {
-            return write.changing(ending(open, write.kind() == Write.Kind.APPROVAL, basis));
+            return write.changing(ending(open, write.kind() == Write.Kind.APPROVAL, context));
         } else if (target instanceof Target.PlanOfProperty plan) {
-            return write.changing(cancelling(plan.name(), basis));
+            return write.changing(cancelling(plan.name(), context));
         } else if (target instanceof Target.WholeApplication application) {
-            return write.changing(retiring(application.name(), basis));
+            return write.changing(retiring(application.name(), context));
         } else if (target instanceof Target.WholeBackup whole) {
-            return write.changing(restoring(whole.backup(), basis.encryption()));
+            return write.changing(restoring(whole.backup(), context.encryption()));
         }
         throw new AssertionError("unhandled target: " + target);
     }
 
     /** Without proposals: a rollback neither ends open ones nor brings others back. */
-    private static List<Change> back(Target.EarlierRevision to, Write.Origin origin, Basis basis) {
-        PublishedState state = basis.stored();
+    private static List<Change> back(Target.EarlierRevision to, Write.Origin origin, WriteContext context) {
+        PublishedState state = context.stored();
         if (to.revision() > state.revision()) {
             throw origin != Write.Origin.HTTP ? new RevisionMismatch(Outcome.WHOLE_STATE, state.revision())
                     : new RejectedWrite(RejectedWrite.Reason.NOT_FOUND,
@@ -69,47 +69,47 @@ final class TargetChanges {
                 .sorted(Comparator.comparing(it -> Plans.isPlan(it.name()))).forEach(it -> origins.put(it.value(), it));
         List<Change> changes = new ArrayList<>();
         List<Violation> unreadable = new ArrayList<>();
-        for (PropertyChange change : state.back(to.revision(), to.prefix(), basis.now())) {
+        for (PropertyChange change : state.back(to.revision(), to.prefix(), context.now())) {
             Property then = change.after();
             if (!Proposal.isStored(change.name())) {
                 String value = then == null ? null
-                        : clear(origins.getOrDefault(then.value(), then), basis.encryption(), unreadable);
+                        : clear(origins.getOrDefault(then.value(), then), context.encryption(), unreadable);
                 // People must not undo a change that was approved just now.
                 changes.add(new Change(change.name(), value,
-                        origin == Write.Origin.HTTP ? basis.unchanged(change.name()) : Expectation.none()));
+                        origin == Write.Origin.HTTP ? context.unchanged(change.name()) : Expectation.none()));
             }
         }
-        Rejections.refuse(unreadable);
+        WriteErrors.refuse(unreadable);
         return changes;
     }
 
     /** @param approves whether its changes are made; otherwise it is only removed */
-    private static List<Change> ending(Target.OpenProposal open, boolean approves, Basis basis) {
-        VisibleState state = basis.visible();
+    private static List<Change> ending(Target.OpenProposal open, boolean approves, WriteContext context) {
+        VisibleState state = context.visible();
         Proposal proposal = state.proposal(open.revision());
         if (proposal == null || (approves && !state.holds(proposal))) {
             throw new RevisionMismatch(proposal == null ? Outcome.WHOLE_STATE : proposal.names().get(0), state.revision());
         }
         String retired = proposal.retires();
         if (approves && retired != null) {
-            return retiring(retired, basis);
+            return retiring(retired, context);
         }
         List<Change> changes = new ArrayList<>();
         List<Violation> unreadable = new ArrayList<>();
         for (int i = 0; approves && i < proposal.changes().size(); i++) {
             Change change = proposal.changes().get(i);
-            Property part = Objects.requireNonNull(basis.stored().find(proposal.stored().get(i)));
-            changes.add(new Change(change.name(), change.value() == null ? null : clear(part, basis.encryption(), unreadable),
+            Property part = Objects.requireNonNull(context.stored().find(proposal.stored().get(i)));
+            changes.add(new Change(change.name(), change.value() == null ? null : clear(part, context.encryption(), unreadable),
                     Expectation.none()));
         }
-        Rejections.refuse(unreadable);
+        WriteErrors.refuse(unreadable);
         changes.addAll(proposal.removal());
         return changes;
     }
 
     /** A proposal that also has the names of others stays. */
-    private static List<Change> retiring(String application, Basis basis) {
-        PublishedState state = basis.stored();
+    private static List<Change> retiring(String application, WriteContext context) {
+        PublishedState state = context.stored();
         String prefix = Name.withProfile(application, "");
         List<Change> changes = new ArrayList<>();
         state.properties().keySet().stream().filter(name -> Plans.nameOf(name).startsWith(prefix))
@@ -124,8 +124,8 @@ final class TargetChanges {
     }
 
     /** Needs no value, so a plan that this node can't decrypt can be cancelled too. */
-    private static List<Change> cancelling(String name, Basis basis) {
-        Transaction cancelled = Plans.cancelled(basis.stored(), name);
+    private static List<Change> cancelling(String name, WriteContext context) {
+        Transaction cancelled = Plans.cancelled(context.stored(), name);
         if (cancelled == null) {
             throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND, "Nothing is planned for " + name);
         }
@@ -141,7 +141,7 @@ final class TargetChanges {
                 changes.add(new Change(property.name(), clear(property, encryption, unreadable), Expectation.none()));
             }
         }
-        Rejections.refuse(unreadable);
+        WriteErrors.refuse(unreadable);
         return changes;
     }
 

@@ -107,10 +107,10 @@ public final class TrialBeforeWrite {
      * @param transaction has passed all checks; secrets are as they are stored
      * @param revision of the state to which it applies. A later write of its properties ends the trial
      */
-    CompletableFuture<Written> before(Node node, Transaction transaction, Attempt attempt, long revision,
-            Supplier<CompletableFuture<Written>> write) {
+    CompletableFuture<CompletedWrite> before(Node node, Transaction transaction, PendingWrite pending, long revision,
+            Supplier<CompletableFuture<CompletedWrite>> write) {
         List<String> names = transaction.changes().stream().map(Change::name).toList();
-        long proposal = attempt.write.target() instanceof Target.OpenProposal open ? open.revision() : 0;
+        long proposal = pending.write.target() instanceof Target.OpenProposal open ? open.revision() : 0;
         Frame.About about = new Frame.About(names, transaction.by(), node.status().identity().nodeId().value(),
                 duration.toMillis(), proposal, "");
         ConductedTrial trial = begin(node,
@@ -121,10 +121,10 @@ public final class TrialBeforeWrite {
                 hasFailed = true;
                 throw failure(verdict, names, node.state());
             }
-            attempt.judged(attempt.verdicts.alsoUnchecked(trial.untried()));
+            pending.judged(pending.verdicts.alsoUnchecked(trial.untried()));
             return write.get();
-        }, attempt.others).toCompletableFuture()
-                .whenComplete((written, failure) -> trial.end(written == null ? 0 : written.applied().revision()));
+        }, pending.others).toCompletableFuture()
+                .whenComplete((completed, failure) -> trial.end(completed == null ? 0 : completed.applied().revision()));
     }
 
     private synchronized ConductedTrial begin(Node node, ConductedTrial.Values values) {

@@ -22,26 +22,26 @@ final class Undo {
     private Undo() {
     }
 
-    /** The same write. A change has the kind {@link Write.Kind#UNDO} exactly if it is one in {@code basis}. */
-    static Write recognized(Write write, Basis basis) {
+    /** The same write. A change has the kind {@link Write.Kind#UNDO} exactly if it is one in {@code context}. */
+    static Write recognized(Write write, WriteContext context) {
         return write.origin() == Write.Origin.FOLLOWER || !mayBeOne(write) ? write
-                : write.as(isUndo(write.transaction(), basis.clear()) ? Write.Kind.UNDO : Write.Kind.CHANGE);
+                : write.as(isUndo(write.transaction(), context.clear()) ? Write.Kind.UNDO : Write.Kind.CHANGE);
     }
 
     /** Whether the write of a follower is a rollback or an undo. The application of the member makes no exception for it. */
-    static boolean goesBack(Write write, Basis basis) {
-        return write.kind() == Write.Kind.ROLLBACK || (mayBeOne(write) && isUndo(write.transaction(), basis.clear()));
+    static boolean goesBack(Write write, WriteContext context) {
+        return write.kind() == Write.Kind.ROLLBACK || (mayBeOne(write) && isUndo(write.transaction(), context.clear()));
     }
 
     /**
      * Whether {@code write} is an undo after which all properties have the values that they had before the undone revision.
      * With later changes, it produces a state that never existed.
      */
-    static boolean restoresState(Write write, Basis basis) {
+    static boolean restoresState(Write write, WriteContext context) {
         if (!mayBeOne(write)) {
             return false;
         }
-        ClearState state = basis.clear();
+        ClearState state = context.clear();
         if (!isUndo(write.transaction(), state)) {
             return false;
         }

@@ -23,11 +23,12 @@ import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** The rules that depend on how applications use a name: the one on this node, and the others by their verdicts. May block. */
-record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts verdicts) {
-    /** {@link Rule#KNOWN_NAMES}. */
+record UsageRules(WriteValidator validator, Write write, WriteContext context, Verdicts verdicts) {
+    /** {@link WriteRule#KNOWN_NAMES}. */
     void checkKnown() {
         // A follower checks its own names itself, and a new build may write them before it is announced.
-        boolean isExempt = write.origin() == Write.Origin.FOLLOWER && (!verdicts.areComplete() || Undo.goesBack(write, basis));
+        boolean isExempt = write.origin() == Write.Origin.FOLLOWER
+                && (!verdicts.areComplete() || Undo.goesBack(write, context));
         if (!isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
             refuse(write.kind() == Write.Kind.IMPORT ? withoutSameValues() : write.changes(), name -> {
                 String unknown = verdicts.byBuild() == null ? null : whyUnknown(name);
@@ -39,7 +40,7 @@ record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts v
     /** A setting that is stored already can be changed while its application is down, perhaps because of that value. */
     private @Nullable String whyUnconfirmed(String name) {
         boolean isConfirmed = !validator.needsConfirmation(name) || write.origin() == Write.Origin.FOLLOWER
-                || basis.visible().find(name) != null
+                || context.visible().find(name) != null
                 || verdicts.findings(name).values().stream().anyMatch(it -> it.whyUnknown() == null && it.usage().isUsed());
         return isConfirmed ? null
                 : "is protected: no running instance has confirmed that quarkus.raft-config.open includes it. "
@@ -61,9 +62,9 @@ record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts v
                         + (write.origin() == Write.Origin.FOLLOWER ? "send it to a member with" : "add") + " unknown=accept";
     }
 
-    /** {@link Rule#USED_NAMES}. */
+    /** {@link WriteRule#USED_NAMES}. */
     void checkUsed() {
-        if (write.guards().rejectsUnused()) {
+        if (write.importLimits().rejectsUnused()) {
             refuse(withoutSameValues(), this::whyUnused);
         }
     }
@@ -94,7 +95,7 @@ record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts v
     }
 
     private static void refuse(Stream<Change> changes, Function<String, @Nullable String> problem) {
-        Rejections.refuse(changes.filter(it -> it.value() != null).map(Change::name).map(InternalNames::propertyOf)
+        WriteErrors.refuse(changes.filter(it -> it.value() != null).map(Change::name).map(InternalNames::propertyOf)
                 .flatMap(name -> Stream.ofNullable(problem.apply(name))
                         .map(why -> new Violation(PropertyName.printable(name), why)))
                 .limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList());
@@ -104,20 +105,20 @@ record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts v
     private Stream<Change> withoutSameValues() {
         return write.transaction().changes().stream()
                 .filter(it -> validator.names().isSecret(it.name(), Objects.requireNonNullElse(it.value(), ""))
-                        || basis.visible().get(it.name()).filter(stored -> stored.value().equals(it.value())).isEmpty());
+                        || context.visible().get(it.name()).filter(stored -> stored.value().equals(it.value())).isEmpty());
     }
 
     boolean rejectsUnchecked() {
-        return Policy.requires(Rule.CHECKED, write) && !write.is(Write.Option.ACCEPTS_UNCHECKED)
+        return WritePolicy.requires(WriteRule.CHECKED, write) && !write.is(Write.Option.ACCEPTS_UNCHECKED)
                 && (write.is(Write.Option.REJECTS_UNCHECKED) || validator.limits().rejectsUnchecked());
     }
 
-    /** {@link Rule#CHECKED}. */
+    /** {@link WriteRule#CHECKED}. */
     void requireChecks() {
         if (!rejectsUnchecked()) {
             return;
         }
-        Predicate<String> secrets = basis.secretsIn(write);
+        Predicate<String> secrets = context.secretsIn(write);
         Predicate<Change> isSecret = it -> secrets.test(it.name());
         // An application gets placeholders for secrets, so it may have to leave out some checks.
         boolean hasSecrets = write.concerned().anyMatch(isSecret);
@@ -135,18 +136,18 @@ record UsageRules(WriteValidator validator, Write write, Basis basis, Verdicts v
                 : new NoLeader(message + "send the write to the HTTP API of a member, with unchecked=accept");
     }
 
-    /** {@link Rule#TRIABLE}. */
+    /** {@link WriteRule#TRIABLE}. */
     void checkTriable() {
         if (write.trial() == null || write.is(Write.Option.PROPOSED)) {
             return;
         }
         List<Change> changes = write.transaction().changes();
         if (changes.stream().allMatch(it -> needsRestart(it.name()))) {
-            Rejections.refuse(changes.stream().map(it -> new Violation(PropertyName.printable(it.name()),
+            WriteErrors.refuse(changes.stream().map(it -> new Violation(PropertyName.printable(it.name()),
                     "takes effect after a restart, so it can't be tried first. Write it without a trial")).toList());
         }
         if (!write.transaction().compares().isEmpty()) {
-            throw Rejections.refused("trial", "is not possible for a transaction with comparisons");
+            throw WriteErrors.refused("trial", "is not possible for a transaction with comparisons");
         }
     }
 

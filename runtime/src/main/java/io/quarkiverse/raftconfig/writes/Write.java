@@ -24,7 +24,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
  * @param timeout without the time of the trial
  */
 public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable Target target, List<Change> internal,
-        Schedule schedule, @Nullable TrialBeforeWrite trial, WriteRights rights, Guards guards, Set<Option> options,
+        WriteSchedule schedule, @Nullable TrialBeforeWrite trial, WriteRights rights, ImportLimits importLimits,
+        Set<Option> options,
         Duration timeout) {
 
     public enum Origin {
@@ -81,13 +82,14 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         UNCONDITIONAL,
         /** The caller has just made a linearizable read, so the state of this node is recent enough. */
         AFTER_READ,
-        /** It is stored as a proposal. Only {@link Rule#APPROVAL} sets this. */
+        /** It is stored as a proposal. Only {@link WriteRule#APPROVAL} sets this. */
         PROPOSED
     }
 
     /** Now and for good, without a trial, by a caller with all rights. */
     public static Write of(Origin origin, Kind kind, Transaction transaction, Duration timeout) {
-        return new Write(origin, kind, transaction, null, List.of(), Schedule.NOW, null, WriteRights.ALL, Guards.NONE, Set.of(),
+        return new Write(origin, kind, transaction, null, List.of(), WriteSchedule.NOW, null, WriteRights.ALL,
+                ImportLimits.NONE, Set.of(),
                 timeout);
     }
 
@@ -98,23 +100,27 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
 
     /** @param newTarget from which the changes are computed; the transaction has none */
     public Write about(Target newTarget) {
-        return new Write(origin, kind, transaction, newTarget, internal, schedule, trial, rights, guards, options, timeout);
+        return new Write(origin, kind, transaction, newTarget, internal, schedule, trial, rights, importLimits, options,
+                timeout);
     }
 
-    public Write scheduled(Schedule newSchedule) {
-        return new Write(origin, kind, transaction, target, internal, newSchedule, trial, rights, guards, options, timeout);
+    public Write scheduled(WriteSchedule newSchedule) {
+        return new Write(origin, kind, transaction, target, internal, newSchedule, trial, rights, importLimits, options,
+                timeout);
     }
 
     public Write tried(@Nullable TrialBeforeWrite newTrial) {
-        return new Write(origin, kind, transaction, target, internal, schedule, newTrial, rights, guards, options, timeout);
+        return new Write(origin, kind, transaction, target, internal, schedule, newTrial, rights, importLimits, options,
+                timeout);
     }
 
     public Write limitedTo(WriteRights newRights) {
-        return new Write(origin, kind, transaction, target, internal, schedule, trial, newRights, guards, options, timeout);
+        return new Write(origin, kind, transaction, target, internal, schedule, trial, newRights, importLimits, options,
+                timeout);
     }
 
-    public Write guardedBy(Guards newGuards) {
-        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, newGuards, options, timeout);
+    public Write withImportLimits(ImportLimits newLimits) {
+        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, newLimits, options, timeout);
     }
 
     public Write with(Option option) {
@@ -130,22 +136,25 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         Set<Option> more = EnumSet.noneOf(Option.class);
         more.addAll(options);
         more.addAll(added);
-        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, guards, more, timeout);
+        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, importLimits, more, timeout);
     }
 
     Write with(Transaction newTransaction) {
-        return new Write(origin, kind, newTransaction, target, internal, schedule, trial, rights, guards, options, timeout);
+        return new Write(origin, kind, newTransaction, target, internal, schedule, trial, rights, importLimits, options,
+                timeout);
     }
 
     Write as(Kind newKind) {
-        return new Write(origin, newKind, transaction, target, internal, schedule, trial, rights, guards, options, timeout);
+        return new Write(origin, newKind, transaction, target, internal, schedule, trial, rights, importLimits, options,
+                timeout);
     }
 
     /** @param all may have internal names */
     Write changing(List<Change> all) {
         List<Change> ofProperties = all.stream().filter(it -> !InternalNames.contain(it.name())).toList();
         return new Write(origin, kind, transaction.with(ofProperties, transaction.otherwise()), target,
-                all.stream().filter(it -> InternalNames.contain(it.name())).toList(), schedule, trial, rights, guards, options,
+                all.stream().filter(it -> InternalNames.contain(it.name())).toList(), schedule, trial, rights, importLimits,
+                options,
                 timeout);
     }
 

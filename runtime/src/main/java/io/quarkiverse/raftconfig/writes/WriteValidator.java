@@ -71,36 +71,37 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
         return violations.isEmpty() ? null : violations.stream().map(Violation::message).collect(Collectors.joining("; "));
     }
 
-    /** {@link Rule#NAMES}. */
-    void checkNames(Write write, Basis basis) {
-        check(write, basis, ApplicationChecks.NONE::problems, IMPORT_VIOLATIONS_MAX);
+    /** {@link WriteRule#NAMES}. */
+    void checkNames(Write write, WriteContext context) {
+        check(write, context, ApplicationChecks.NONE::problems, IMPORT_VIOLATIONS_MAX);
     }
 
-    /** {@link Rule#TYPES}. */
-    void checkTypes(Write write, Basis basis) {
-        check(write, basis, values::problemsWhereDeclared, VIOLATIONS_MAX);
+    /** {@link WriteRule#TYPES}. */
+    void checkTypes(Write write, WriteContext context) {
+        check(write, context, values::problemsWhereDeclared, VIOLATIONS_MAX);
     }
 
-    /** {@link Rule#NEW_VALUES}. */
-    void checkNewValues(Write write, Basis basis) {
-        check(write, basis, values::problems, IMPORT_VIOLATIONS_MAX);
-        checkFlags(write, basis);
+    /** {@link WriteRule#NEW_VALUES}. */
+    void checkNewValues(Write write, WriteContext context) {
+        check(write, context, values::problems, IMPORT_VIOLATIONS_MAX);
+        checkFlags(write, context);
     }
 
-    private void checkFlags(Write write, Basis basis) {
+    private void checkFlags(Write write, WriteContext context) {
         List<Change> flags = write.changes().filter(it -> Flags.isName(it.name())).toList();
         if (!flags.isEmpty()) {
             Set<String> removed = flags.stream().filter(it -> it.value() == null).map(Change::name).collect(Collectors.toSet());
-            FlagChecks checks = new FlagChecks(this, basis.visible().table(), removed::contains);
+            FlagChecks checks = new FlagChecks(this, context.visible().table(), removed::contains);
             List<Violation> violations = new ArrayList<>();
             flags.forEach(it -> addIfAny(violations, it.name(), checks.problem(it)));
-            Rejections.refuse(violations.subList(0, Math.min(violations.size(), IMPORT_VIOLATIONS_MAX)));
+            WriteErrors.refuse(violations.subList(0, Math.min(violations.size(), IMPORT_VIOLATIONS_MAX)));
         }
     }
 
-    private void check(Write write, Basis basis, BiFunction<String, String, List<String>> ofApplication, int violationsMax) {
+    private void check(Write write, WriteContext context, BiFunction<String, String, List<String>> ofApplication,
+            int violationsMax) {
         List<Violation> violations = new ArrayList<>();
-        Predicate<String> isSecret = name -> basis.visible().get(name).map(encryption::isSecret)
+        Predicate<String> isSecret = name -> context.visible().get(name).map(encryption::isSecret)
                 .orElseGet(() -> names().isSecret(name));
         for (Compare compare : write.transaction().compares()) {
             addIfAny(violations, compare.name(), PropertyName.problem(compare.name()));
@@ -111,7 +112,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
                 .forEach(it -> addProblems(violations, it, ofApplication, isSecret));
         String comment = write.transaction().comment();
         addIfAny(violations, "comment", comment == null || PropertyValue.isUnicode(comment) ? null : NOT_UNICODE);
-        Rejections.refuse(violations);
+        WriteErrors.refuse(violations);
     }
 
     /** Earlier versions have stored such names, so a backup may have them. No application reads them. */
@@ -187,7 +188,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
         }
     }
 
-    /** {@link Rule#SIZE}. What a write plans comes on top of its limits. */
+    /** {@link WriteRule#SIZE}. What a write plans comes on top of its limits. */
     void checkSizes(Write write) {
         switch (write.kind()) {
             case CHANGE, UNDO -> checkSizesOfTransaction(write);

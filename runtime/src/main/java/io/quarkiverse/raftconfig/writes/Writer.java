@@ -56,9 +56,9 @@ public final class Writer {
     private final NodeCalls calls;
     private final Node node;
     private final WriteValidator validator;
-    private final Retries retries;
+    private final RetryDetector retries;
     private final RuleChecks ruleChecks;
-    private final Encoding encoding;
+    private final CommandEncoder encoder;
     private final SecretWrites secrets;
     /** Those in progress on this node. */
     private final Set<TrialBeforeWrite> trials = ConcurrentHashMap.newKeySet();
@@ -67,14 +67,14 @@ public final class Writer {
         this.calls = calls;
         this.node = calls.node();
         this.validator = validator;
-        this.retries = new Retries(validator.limits().keysAgeMillis());
+        this.retries = new RetryDetector(validator.limits().keysAgeMillis());
         this.ruleChecks = new RuleChecks(validator, new SecretReaders(node, validator), retries);
-        this.encoding = new Encoding(node, validator.encryption());
+        this.encoder = new CommandEncoder(node, validator.encryption());
         this.secrets = new SecretWrites(calls, validator.encryption());
     }
 
     /** As the other method, and completes on {@link CallingThread#answers} of the subscriber. */
-    public Uni<Written> write(Write write) {
+    public Uni<CompletedWrite> write(Write write) {
         return write(write, calls.thread()::answers);
     }
 
@@ -84,13 +84,13 @@ public final class Writer {
      * @param answers returns where the result is delivered
      * @return fails with a {@link RaftConfigException}, a {@link RejectedWrite}, or with that of {@link Write#rights}
      */
-    public Uni<Written> write(Write write, Supplier<Executor> answers) {
+    public Uni<CompletedWrite> write(Write write, Supplier<Executor> answers) {
         return Uni.createFrom().deferred(() -> {
-            Attempt attempt = new Attempt(withOwnKey(write), calls);
-            Uni<Written> result = Audit
-                    .of(attempt, Uni.createFrom().completionStage(() -> steps(attempt)).emitOn(answers.get()))
-                    .map(written -> written.with(attempt.verdicts, attempt.startProblems))
-                    .onFailure().transform(failure -> RuleChecks.explained(failure, attempt.write));
+            PendingWrite pending = new PendingWrite(withOwnKey(write), calls);
+            Uni<CompletedWrite> result = AuditLog
+                    .of(pending, Uni.createFrom().completionStage(() -> steps(pending)).emitOn(answers.get()))
+                    .map(completed -> completed.with(pending.verdicts, pending.startProblems))
+                    .onFailure().transform(failure -> RuleChecks.explained(failure, pending.write));
             TrialBeforeWrite trial = write.trial();
             return trial == null ? result : result.onCancellation().invoke(trial::takeBack);
         });
@@ -103,19 +103,19 @@ public final class Writer {
         return scope == null || key == null ? write : write.with(write.transaction().withKey(scope.keyOf(key)));
     }
 
-    private CompletableFuture<Written> steps(Attempt attempt) {
-        return checkAndRead(attempt, basis -> {
-            Written first = sendsNothing(attempt.write) ? null : retries.firstResult(attempt.write, basis);
-            return (first != null ? repeated(attempt, first)
-                    : checkAfterRead(attempt, basis).thenCompose(asked -> carryOut(attempt, basis)))
-                    .thenApply(written -> SecretWrites.masked(written, attempt.write, basis));
+    private CompletableFuture<CompletedWrite> steps(PendingWrite pending) {
+        return checkAndRead(pending, context -> {
+            CompletedWrite first = sendsNothing(pending.write) ? null : retries.firstResult(pending.write, context);
+            return (first != null ? repeated(pending, first)
+                    : checkAfterRead(pending, context).thenCompose(asked -> carryOut(pending, context)))
+                    .thenApply(completed -> SecretWrites.masked(completed, pending.write, context));
         });
     }
 
     /** A retry is not checked again, but its response says who uses the values. */
-    private CompletableFuture<Written> repeated(Attempt attempt, Written first) {
-        return calls.askingOthers(() -> Inquiry.ofUsage(node.state().revision(), first.names()), false, true, attempt.deadline)
-                .thenAccept(attempt::judged).thenApply(asked -> first);
+    private CompletableFuture<CompletedWrite> repeated(PendingWrite pending, CompletedWrite first) {
+        return calls.askingOthers(() -> Inquiry.ofUsage(node.state().revision(), first.names()), false, true, pending.deadline)
+                .thenAccept(pending::judged).thenApply(asked -> first);
     }
 
     /**
@@ -125,24 +125,24 @@ public final class Writer {
      * @param isCopy whether the follower has sent it before, maybe to another member, which may still make it
      */
     CompletableFuture<Verdicts> check(Write write, StampedCommand command, boolean isCopy) {
-        Attempt attempt = new Attempt(write, calls);
-        return checkAndRead(attempt, basis -> {
-            if (basis.stored().remembers(command)) {
+        PendingWrite pending = new PendingWrite(write, calls);
+        return checkAndRead(pending, context -> {
+            if (context.stored().remembers(command)) {
                 // The state answers it with its first outcome.
                 return CompletableFuture.completedFuture(null);
             }
-            return isCopy ? checkCopy(attempt, basis) : checkAfterRead(attempt, basis);
-        }).thenApply(asked -> attempt.verdicts);
+            return isCopy ? checkCopy(pending, context) : checkAfterRead(pending, context);
+        }).thenApply(asked -> pending.verdicts);
     }
 
     /** Other applications are asked again only if the write must not be made without their checks. */
-    private CompletableFuture<Void> checkCopy(Attempt attempt, Basis basis) {
-        return CompletableFuture.completedFuture(basis).thenCompose(same -> {
+    private CompletableFuture<Void> checkCopy(PendingWrite pending, WriteContext context) {
+        return CompletableFuture.completedFuture(context).thenCompose(same -> {
             if (validator.limits().rejectsUnchecked()) {
-                return checkAfterRead(attempt, basis);
+                return checkAfterRead(pending, context);
             }
-            applyToTarget(attempt, basis);
-            apply(attempt, basis, Rule.Stage.AFTER_READ);
+            applyToTarget(pending, context);
+            apply(pending, context, WriteRule.Stage.AFTER_READ);
             return CompletableFuture.<Void> completedFuture(null);
         }).exceptionallyCompose(failure -> {
             Throwable cause = failure.getCause();
@@ -159,39 +159,39 @@ public final class Writer {
      * @param next the following steps. If they have more to do than to send the write, they run on a thread that may block,
      *        because validators may
      */
-    private <T> CompletableFuture<T> checkAndRead(Attempt attempt, Function<Basis, CompletableFuture<T>> next) {
-        Basis local = basis(node.state());
-        Write asked = attempt.asked;
-        attempt.write = asked.target() instanceof Target.WholeBackup ? TargetChanges.of(asked, local)
+    private <T> CompletableFuture<T> checkAndRead(PendingWrite pending, Function<WriteContext, CompletableFuture<T>> next) {
+        WriteContext local = context(node.state());
+        Write asked = pending.asked;
+        pending.write = asked.target() instanceof Target.WholeBackup ? TargetChanges.of(asked, local)
                 : Undo.recognized(asked, local);
         if (!hasChangesFromState(asked)) {
-            apply(attempt, local, Rule.Stage.BEFORE_READ);
+            apply(pending, local, WriteRule.Stage.BEFORE_READ);
         }
-        Write write = attempt.write;
+        Write write = pending.write;
         // A follower itself makes the read for its dry run.
         boolean needsRead = write.target() != null || ruleChecks.needCurrentState(write)
                 || (write.isOnlyChecked() && write.origin() != Write.Origin.FOLLOWER) || isBranchUnclear(write, local);
-        attempt.dependsOnState = needsRead;
+        pending.dependsOnState = needsRead;
         boolean isKnownRetry = retries.mayBeOne(write, local);
         if (!needsRead && !isKnownRetry) {
             return next.apply(local);
         } else if (isKnownRetry || write.is(Write.Option.AFTER_READ)) {
-            return CompletableFuture.completedFuture(local).thenComposeAsync(next, attempt.others);
+            return CompletableFuture.completedFuture(local).thenComposeAsync(next, pending.others);
         }
-        return calls.reading(ReadOptions.LINEARIZABLE, attempt.deadline)
-                .thenComposeAsync(state -> next.apply(basis(state)), attempt.others);
+        return calls.reading(ReadOptions.LINEARIZABLE, pending.deadline)
+                .thenComposeAsync(state -> next.apply(context(state)), pending.others);
     }
 
     /**
      * Whether other applications might check their next start with the wrong branch, or skip that check for an undo, because
      * this node lags behind. If they get the only branch, the check is at worst needless.
      */
-    private boolean isBranchUnclear(Write write, Basis local) {
+    private boolean isBranchUnclear(Write write, WriteContext local) {
         Transaction transaction = write.transaction();
-        return !transaction.compares().isEmpty() && Policy.requires(Rule.OTHER_APPLICATIONS, write)
+        return !transaction.compares().isEmpty() && WritePolicy.requires(WriteRule.OTHER_APPLICATIONS, write)
                 && node instanceof MemberNode member && member.knowsOtherBuilds()
                 && (Undo.goesBack(write, local) || !transaction.otherwise().isEmpty()
-                        || Inquiries.comparesFail(transaction, local));
+                        || CheckRequests.comparesFail(transaction, local));
     }
 
     private static boolean hasChangesFromState(Write write) {
@@ -199,93 +199,94 @@ public final class Writer {
     }
 
     /** Steps 4 and 5. */
-    private CompletableFuture<Void> checkAfterRead(Attempt attempt, Basis basis) {
-        applyToTarget(attempt, basis);
-        attempt.write = Undo.recognized(attempt.write, basis);
-        apply(attempt, basis, Rule.Stage.AFTER_READ);
-        Write write = attempt.write;
-        return !Policy.requires(Rule.OTHER_APPLICATIONS, write) ? CompletableFuture.completedFuture(null)
-                : ask(write, basis, attempt.deadline).thenAccept(verdicts -> {
-                    attempt.judged(verdicts);
-                    apply(attempt, basis, Rule.Stage.AFTER_VERDICTS);
-                }).thenAcceptBoth(startProblems(write, basis, attempt.deadline), (accepted, start) -> {
-                    attempt.startProblems = start.violations();
-                    attempt.judged(attempt.verdicts.withGapsOf(start));
+    private CompletableFuture<Void> checkAfterRead(PendingWrite pending, WriteContext context) {
+        applyToTarget(pending, context);
+        pending.write = Undo.recognized(pending.write, context);
+        apply(pending, context, WriteRule.Stage.AFTER_READ);
+        Write write = pending.write;
+        return !WritePolicy.requires(WriteRule.OTHER_APPLICATIONS, write) ? CompletableFuture.completedFuture(null)
+                : ask(write, context, pending.deadline).thenAccept(verdicts -> {
+                    pending.judged(verdicts);
+                    apply(pending, context, WriteRule.Stage.AFTER_VERDICTS);
+                }).thenAcceptBoth(startProblems(write, context, pending.deadline), (accepted, start) -> {
+                    pending.startProblems = start.violations();
+                    pending.judged(pending.verdicts.withGapsOf(start));
                 });
     }
 
     /** A return to an earlier state is allowed even if it prevents a start. Then the HTTP response has a warning. */
-    private CompletableFuture<Verdicts> startProblems(Write write, Basis basis, Deadline deadline) {
+    private CompletableFuture<Verdicts> startProblems(Write write, WriteContext context, Deadline deadline) {
         boolean mayBeRollback = write.kind() == Write.Kind.ROLLBACK || write.kind() == Write.Kind.APPROVAL;
-        if (write.origin() != Write.Origin.HTTP || (!mayBeRollback && !Undo.restoresState(write, basis))) {
+        if (write.origin() != Write.Origin.HTTP || (!mayBeRollback && !Undo.restoresState(write, context))) {
             return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
         }
         CompletableFuture<Verdicts> ofOthers = calls.askingOthers(
-                () -> Inquiries.ofStart(write, basis, basis.secretsIn(write)), false, true,
+                () -> CheckRequests.ofStart(write, context, context.secretsIn(write)), false, true,
                 deadline);
-        List<Violation> own = new StartAfterWrite(validator.values()).problems(write, basis);
+        List<Violation> own = new NextStartRule(validator.values()).problems(write, context);
         return ofOthers.handle((verdicts, failure) -> failure != null && failure.getCause() instanceof Refused refused
                 ? Verdicts.NOT_ASKED.alsoRejected(refused.violations())
                 : failure == null ? verdicts : Verdicts.NOT_ASKED).thenApply(verdicts -> verdicts.alsoRejected(own));
     }
 
-    private CompletableFuture<Verdicts> ask(Write write, Basis basis, Deadline deadline) {
-        return Inquiries.hidingOtherApplications(write,
-                calls.askingOthers(() -> Inquiries.of(write, basis, basis.secretsIn(write)),
+    private CompletableFuture<Verdicts> ask(Write write, WriteContext context, Deadline deadline) {
+        return CheckRequests.hidingOtherApplications(write,
+                calls.askingOthers(() -> CheckRequests.of(write, context, context.secretsIn(write)),
                         write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline));
     }
 
     /** Step 1 of a write whose changes are computed from the state. */
-    private void applyToTarget(Attempt attempt, Basis basis) {
-        if (hasChangesFromState(attempt.write)) {
-            attempt.write = TargetChanges.of(attempt.write, basis);
-            apply(attempt, basis, Rule.Stage.BEFORE_READ);
+    private void applyToTarget(PendingWrite pending, WriteContext context) {
+        if (hasChangesFromState(pending.write)) {
+            pending.write = TargetChanges.of(pending.write, context);
+            apply(pending, context, WriteRule.Stage.BEFORE_READ);
         }
     }
 
-    private void apply(Attempt attempt, Basis basis, Rule.Stage stage) {
-        for (Rule rule : Policy.of(attempt.write.kind(), attempt.write.origin())) {
-            if (rule.stage() == stage && (rule != Rule.NEXT_START || attempt.dependsOnState)) {
-                attempt.rule = rule;
-                attempt.write = ruleChecks.apply(rule, attempt.write, basis, attempt.verdicts);
+    private void apply(PendingWrite pending, WriteContext context, WriteRule.Stage stage) {
+        for (WriteRule rule : WritePolicy.of(pending.write.kind(), pending.write.origin())) {
+            if (rule.stage() == stage && (rule != WriteRule.NEXT_START || pending.dependsOnState)) {
+                pending.rule = rule;
+                pending.write = ruleChecks.apply(rule, pending.write, context, pending.verdicts);
             }
         }
-        attempt.rule = null;
+        pending.rule = null;
     }
 
     /** Steps 6 to 8. */
-    private CompletableFuture<Written> carryOut(Attempt attempt, Basis basis) {
-        Write write = attempt.write;
+    private CompletableFuture<CompletedWrite> carryOut(PendingWrite pending, WriteContext context) {
+        Write write = pending.write;
         if (write.target() instanceof Target.WholeBackup whole) {
-            return new Restores(calls, validator).restore(whole.backup(), attempt, basis.stored());
+            return new BackupRestorer(calls, validator).restore(whole.backup(), pending, context.stored());
         } else if (sendsNothing(write)) {
-            return CompletableFuture.completedFuture(Written.of(basis.preview(write.transaction())));
+            return CompletableFuture.completedFuture(CompletedWrite.of(context.preview(write.transaction())));
         } else if (write.is(Write.Option.DRY_RUN)) {
-            return preview(attempt, basis).thenApply(outcome -> Results.of(write, outcome, basis, basis.visible()));
+            return preview(pending, context)
+                    .thenApply(outcome -> OutcomeDecoder.of(write, outcome, context, context.visible()));
         } else if (write.is(Write.Option.PROPOSED)) {
-            return preview(attempt, basis).thenCompose(outcome -> storeProposal(attempt, (Outcome.Applied) outcome, basis));
-        } else if (node.isFollower() && new UsageRules(validator, write, basis, attempt.verdicts).rejectsUnchecked()) {
+            return preview(pending, context).thenCompose(outcome -> storeProposal(pending, (Outcome.Applied) outcome, context));
+        } else if (node.isFollower() && new UsageRules(validator, write, context, pending.verdicts).rejectsUnchecked()) {
             // Only a dry run shows a follower in time who checks the write.
-            return checkOnMember(attempt, encoding.ofChanges(write, basis), basis)
-                    .thenCompose(checked -> tryAndSend(attempt, basis));
+            return checkOnMember(pending, encoder.ofChanges(write, context), context)
+                    .thenCompose(checked -> tryAndSend(pending, context));
         }
-        return tryAndSend(attempt, basis);
+        return tryAndSend(pending, context);
     }
 
-    private CompletableFuture<Written> tryAndSend(Attempt attempt, Basis basis) {
-        Write write = attempt.write;
+    private CompletableFuture<CompletedWrite> tryAndSend(PendingWrite pending, WriteContext context) {
+        Write write = pending.write;
         TrialBeforeWrite trial = write.trial();
-        List<Change> tried = trial == null ? List.of() : new UsageRules(validator, write, basis, attempt.verdicts).tried();
+        List<Change> tried = trial == null ? List.of() : new UsageRules(validator, write, context, pending.verdicts).tried();
         if (trial == null || tried.isEmpty()) {
-            return send(attempt, encoding.ofChanges(write, basis), basis, attempt.deadline);
+            return send(pending, encoder.ofChanges(write, context), context, pending.deadline);
         }
-        Rejections.throwIfRejected(basis.preview(write.transaction()), write.transaction());
-        Duration left = Duration.ofMillis(attempt.deadline.leftMillis());
+        WriteErrors.throwIfRejected(context.preview(write.transaction()), write.transaction());
+        Duration left = Duration.ofMillis(pending.deadline.leftMillis());
         trials.add(trial);
-        return secrets.encrypted(write.transaction().with(tried, List.of()), write, basis, attempt.deadline)
-                .thenCompose(values -> trial.before(node, values, attempt, basis.stored().revision(),
-                        () -> send(attempt, encoding.ofChanges(write, basis), basis, calls.deadline(left))))
-                .whenComplete((written, failure) -> trials.remove(trial));
+        return secrets.encrypted(write.transaction().with(tried, List.of()), write, context, pending.deadline)
+                .thenCompose(values -> trial.before(node, values, pending, context.stored().revision(),
+                        () -> send(pending, encoder.ofChanges(write, context), context, calls.deadline(left))))
+                .whenComplete((completed, failure) -> trials.remove(trial));
     }
 
     /** An import of what the store has already. */
@@ -294,84 +295,87 @@ public final class Writer {
     }
 
     /** The outcome that the changes would have now. On a follower, a member checks them too. */
-    private CompletableFuture<Outcome> preview(Attempt attempt, Basis basis) {
-        StampedCommand command = encoding.ofChanges(attempt.write, basis);
-        CompletableFuture<Basis> accepted = !node.isFollower() ? CompletableFuture.completedFuture(basis)
-                : checkOnMember(attempt, command, basis);
+    private CompletableFuture<Outcome> preview(PendingWrite pending, WriteContext context) {
+        StampedCommand command = encoder.ofChanges(pending.write, context);
+        CompletableFuture<WriteContext> accepted = !node.isFollower() ? CompletableFuture.completedFuture(context)
+                : checkOnMember(pending, command, context);
         return accepted.thenApply(checked -> {
             String full = new StoreCapacity(validator.limits().store()).refusal(command, checked.stored());
             if (full != null) {
                 throw new LimitExceeded(LimitExceeded.Kind.STORE_FULL, full);
             }
             Outcome outcome = checked.preview(command);
-            Rejections.throwIfRejected(outcome, command);
+            WriteErrors.throwIfRejected(outcome, command);
             return outcome;
         });
     }
 
     /** On a follower: a member makes a dry run of {@code command}, and asks the applications. */
-    private CompletableFuture<Basis> checkOnMember(Attempt attempt, StampedCommand command, Basis basis) {
+    private CompletableFuture<WriteContext> checkOnMember(PendingWrite pending, StampedCommand command, WriteContext context) {
         return calls
-                .readingForDryRun(SecretWrites.withPlaceholders(command, basis.secretsIn(attempt.write)), attempt.deadline,
-                        attempt::judged)
+                .readingForDryRun(SecretWrites.withPlaceholders(command, context.secretsIn(pending.write)), pending.deadline,
+                        pending::judged)
                 .thenApplyAsync(later -> {
-                    new UsageRules(validator, attempt.write, basis, attempt.verdicts).requireChecks();
-                    return basis;
-                }, attempt.others);
+                    new UsageRules(validator, pending.write, context, pending.verdicts).requireChecks();
+                    return context;
+                }, pending.others);
     }
 
     /** @param preview the outcome that the changes would have now */
-    private CompletableFuture<Written> storeProposal(Attempt attempt, Outcome.Applied preview, Basis basis) {
-        Write write = attempt.write;
+    private CompletableFuture<CompletedWrite> storeProposal(PendingWrite pending, Outcome.Applied preview,
+            WriteContext context) {
+        Write write = pending.write;
         if (preview.results().stream().allMatch(it -> it.property() == null && !it.existed())) {
             throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND,
                     "There is no property " + PropertyName.shortened(write.transaction().changes(), Change::name));
         }
         return calls.raisingFeatureLevel(
-                write.kind() == Write.Kind.RETIRE ? FeatureLevel.RETIREMENTS : FeatureLevel.PROPOSALS, attempt.deadline)
+                write.kind() == Write.Kind.RETIRE ? FeatureLevel.RETIREMENTS : FeatureLevel.PROPOSALS, pending.deadline)
                 .thenComposeAsync(obstacle -> {
                     if (!obstacle.isEmpty()) {
                         throw RejectedWrite.conflict("The change needs the approval of a second person, but " + obstacle
                                 + ". An administrator can write it at once with approval=none and a comment");
                     }
-                    return send(attempt, Encoding.ofProposal(write), basis, attempt.deadline);
-                }, attempt.others);
+                    return send(pending, CommandEncoder.ofProposal(write), context, pending.deadline);
+                }, pending.others);
     }
 
-    private CompletableFuture<Written> send(Attempt attempt, StampedCommand command, Basis basis, Deadline deadline) {
+    private CompletableFuture<CompletedWrite> send(PendingWrite pending, StampedCommand command, WriteContext context,
+            Deadline deadline) {
         CompletableFuture<? extends StampedCommand> encrypted = command instanceof Transaction transaction
-                ? secrets.encrypted(encoding.withBegunDurations(transaction, basis.secretsIn(attempt.write)), attempt.write,
-                        basis, deadline)
+                ? secrets.encrypted(encoder.withBegunDurations(transaction, context.secretsIn(pending.write)), pending.write,
+                        context, deadline)
                 : CompletableFuture.completedFuture(command);
         CompletableFuture<Outcome> applied = encrypted
-                .thenCompose(encoded -> calls.proposingOnce(encoded, deadline, attempt::judged));
+                .thenCompose(encoded -> calls.proposingOnce(encoded, deadline, pending::judged));
         // The outcome arrives on the loop, which only has time for that of a plain write.
-        boolean isPlain = attempt.write.kind() == Write.Kind.CHANGE && attempt.write.schedule().isNow();
+        boolean isPlain = pending.write.kind() == Write.Kind.CHANGE && pending.write.schedule().isNow();
         return applied.thenCompose(outcome -> isPlain && outcome instanceof Outcome.Applied
-                ? ended(attempt, command, outcome, basis)
-                : applied.thenComposeAsync(same -> ended(attempt, command, outcome, basis), attempt.others));
+                ? ended(pending, command, outcome, context)
+                : applied.thenComposeAsync(same -> ended(pending, command, outcome, context), pending.others));
     }
 
-    private CompletableFuture<Written> ended(Attempt attempt, StampedCommand command, Outcome outcome, Basis basis) {
-        Write write = attempt.write;
+    private CompletableFuture<CompletedWrite> ended(PendingWrite pending, StampedCommand command, Outcome outcome,
+            WriteContext context) {
+        Write write = pending.write;
         if (outcome instanceof Outcome.KeyReused) {
             // This node had not applied the first attempt when this one began. Now it has.
-            Written first = retries.firstResult(write, basis(node.state()));
-            return first == null ? CompletableFuture.failedFuture(Rejections.keyReused())
+            CompletedWrite first = retries.firstResult(write, context(node.state()));
+            return first == null ? CompletableFuture.failedFuture(WriteErrors.keyReused())
                     : CompletableFuture.completedFuture(first);
         } else if (isOutdated(write, outcome) && write.transaction().idempotencyKey() == null) {
-            return steps(attempt);
+            return steps(pending);
         }
-        Rejections.throwIfRejected(outcome, command);
+        WriteErrors.throwIfRejected(outcome, command);
         if (outcome instanceof Outcome.Applied applied && !applied.succeeded() && write.transaction().compares().isEmpty()) {
             // The compares are those of a plan or a proposal.
-            throw Rejections.compareFailed((Transaction) command, applied);
+            throw WriteErrors.compareFailed((Transaction) command, applied);
         }
-        attempt.outcome = outcome;
+        pending.outcome = outcome;
         if (write.kind() == Write.Kind.ROLLBACK && !write.is(Write.Option.PROPOSED)) {
             validator.encryption().broughtBack("a rollback", node.state());
         }
-        return CompletableFuture.completedFuture(Results.of(write, outcome, basis, node.state().visible()));
+        return CompletableFuture.completedFuture(OutcomeDecoder.of(write, outcome, context, node.state().visible()));
     }
 
     /** Whether the command has failed only because the state has changed since it was encoded. */
@@ -385,26 +389,26 @@ public final class Writer {
                 && !applied.succeeded();
     }
 
-    private Basis basis(PublishedState state) {
-        return new Basis(state, validator.encryption(), node.clocks());
+    private WriteContext context(PublishedState state) {
+        return new WriteContext(state, validator.encryption(), node.clocks());
     }
 
-    /** As {@link Retries#hasMadeNextRevision}, by the state of this node. */
+    /** As {@link RetryDetector#hasMadeNextRevision}, by the state of this node. */
     public boolean hasMadeNextRevision(Write write) {
-        return retries.hasMadeNextRevision(withOwnKey(write), basis(node.state()));
+        return retries.hasMadeNextRevision(withOwnKey(write), context(node.state()));
     }
 
-    /** What {@link Rule#NEXT_START} would find in {@code changes}, by the state of this node. May block. */
+    /** What {@link WriteRule#NEXT_START} would find in {@code changes}, by the state of this node. May block. */
     public List<Violation> problemsOfNextStart(List<Change> changes) {
-        return new StartAfterWrite(validator.values()).problems(changes, false, validator.encryption().clear(node.state()));
+        return new NextStartRule(validator.values()).problems(changes, false, validator.encryption().clear(node.state()));
     }
 
-    /** What {@link Rule#OTHER_APPLICATIONS} and {@link Rule#KNOWN_NAMES} would find, by the state of this node. */
+    /** What {@link WriteRule#OTHER_APPLICATIONS} and {@link WriteRule#KNOWN_NAMES} would find, by the state of this node. */
     public Uni<List<Violation>> problemsOfOtherApplications(Write write) {
-        Basis basis = basis(node.state());
+        WriteContext context = context(node.state());
         return Uni.createFrom()
-                .completionStage(() -> ask(write.with(Write.Option.DRY_RUN), basis, calls.deadline(write.timeout())))
-                .invoke(verdicts -> new UsageRules(validator, write, basis, verdicts).checkKnown())
+                .completionStage(() -> ask(write.with(Write.Option.DRY_RUN), context, calls.deadline(write.timeout())))
+                .invoke(verdicts -> new UsageRules(validator, write, context, verdicts).checkKnown())
                 .replaceWith(List.<Violation> of())
                 .onFailure(Refused.class).recoverWithItem(Refused::violations);
     }

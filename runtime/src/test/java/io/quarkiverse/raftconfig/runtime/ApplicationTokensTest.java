@@ -63,7 +63,7 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
-import io.quarkiverse.raftconfig.writes.Tokens;
+import io.quarkiverse.raftconfig.writes.TokenWriter;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.TestWrites;
@@ -177,7 +177,7 @@ class ApplicationTokensTest {
         EmbeddedNode member = startStore(Map.of());
         ConfigClient store = client(member);
         write(store, "%orders.a", "before");
-        Tokens.Created token = token(store, "orders");
+        TokenWriter.Created token = token(store, "orders");
         EmbeddedNode running = follow(port, token.text(), Map.of());
         stop(follow(port, token.text(), keeping()));
 
@@ -244,7 +244,7 @@ class ApplicationTokensTest {
         int below = Ports.free();
         EmbeddedNode serving = start(Map.of("node-id", "region", "follow", "127.0.0.1:" + port, "peer.secret", SECRET,
                 "secrets.key", KEY, "followers.host", "127.0.0.1", "followers.port", String.valueOf(below)));
-        Tokens.Created token = token(store, "orders");
+        TokenWriter.Created token = token(store, "orders");
         EmbeddedNode holder = follow(below, token.text(), Map.of());
 
         // then it gets and writes only its own
@@ -450,7 +450,7 @@ class ApplicationTokensTest {
                 new QuarkusCallingThread(ApplicationTokensTest.class.getClassLoader(), "test", node.times()), 1);
     }
 
-    private static Tokens.Created token(ConfigClient store, String application) {
+    private static TokenWriter.Created token(ConfigClient store, String application) {
         return store.createToken(application, List.of("prod"), true, "test", null, TIMEOUT).await().indefinitely();
     }
 

@@ -57,7 +57,7 @@ class LargestImportTest {
     private Transaction encrypted(Transaction file) {
         Duration timeout = Duration.ofMinutes(1);
         return secrets.encrypted(file, Write.of(Write.Origin.HTTP, Write.Kind.IMPORT, file, timeout),
-                new Basis(node.state(), encryption, node.clocks()), Deadline.after(timeout, node)).join();
+                new WriteContext(node.state(), encryption, node.clocks()), Deadline.after(timeout, node)).join();
     }
 
     @Test

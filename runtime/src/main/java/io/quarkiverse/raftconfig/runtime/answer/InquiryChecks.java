@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
 import io.quarkiverse.raftconfig.runtime.uses.Usages;
-import io.quarkiverse.raftconfig.writes.StartAfterWrite;
+import io.quarkiverse.raftconfig.writes.NextStartRule;
 
 /**
  * The checks of one {@link Inquiry} by the application on this node. They use the same code as its own writes. May block.
@@ -93,13 +93,13 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
     public List<Violation> problemsOfNextStart(ClearState state, List<Violation> ofPlaceholders) {
         List<Change> changes = inquiry.changes().stream()
                 .filter(change -> ofPlaceholders.stream().noneMatch(problem -> problem.name().equals(change.name()))).toList();
-        return new StartAfterWrite(checks).problems(changes, inquiry.isTemporary(), state);
+        return new NextStartRule(checks).problems(changes, inquiry.isTemporary(), state);
     }
 
     /** Whether the write approves a proposal of earlier values that had problems when it was made: it may be a rollback. */
     boolean mayBeRollback(ClearState state) {
         return inquiry.proposal() > 0 && visible(inquiry.changes()).stream().allMatch(change -> wasStored(change, state))
-                && new StartAfterWrite(checks).isProposedRollback(inquiry.proposal(), inquiry.changes(), inquiry.isTemporary(),
+                && new NextStartRule(checks).isProposedRollback(inquiry.proposal(), inquiry.changes(), inquiry.isTemporary(),
                         state);
     }
 

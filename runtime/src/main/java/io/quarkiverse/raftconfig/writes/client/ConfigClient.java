@@ -27,12 +27,12 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.writes.CallerName;
+import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.StoredSecrets;
-import io.quarkiverse.raftconfig.writes.Tokens;
+import io.quarkiverse.raftconfig.writes.TokenWriter;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.Writer;
-import io.quarkiverse.raftconfig.writes.Written;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.BackPressureStrategy;
@@ -112,7 +112,7 @@ public final class ConfigClient {
     }
 
     /** As {@link Writer#write}. */
-    public Uni<Written> write(Write write) {
+    public Uni<CompletedWrite> write(Write write) {
         return writer.write(write, answers);
     }
 
@@ -177,16 +177,17 @@ public final class ConfigClient {
         return uni(() -> new StoredSecrets(calls, validator, acceptsUnreadable).encrypt(by, timeout));
     }
 
-    /** As {@link Tokens#create}. */
-    public Uni<Tokens.Created> createToken(String application, List<String> profiles, boolean readsSharedSecrets, String by,
+    /** As {@link TokenWriter#create}. */
+    public Uni<TokenWriter.Created> createToken(String application, List<String> profiles, boolean readsSharedSecrets,
+            String by,
             @Nullable String comment,
             Duration timeout) {
-        return uni(() -> new Tokens(calls).create(application, profiles, readsSharedSecrets, by, comment, timeout));
+        return uni(() -> new TokenWriter(calls).create(application, profiles, readsSharedSecrets, by, comment, timeout));
     }
 
-    /** As {@link Tokens#withdraw}. */
+    /** As {@link TokenWriter#withdraw}. */
     public Uni<Long> withdrawToken(String application, String id, String by, Duration timeout) {
-        return uni(() -> new Tokens(calls).withdraw(application, id, by, timeout));
+        return uni(() -> new TokenWriter(calls).withdraw(application, id, by, timeout));
     }
 
     /** As {@link NodeCalls#scope}. */

@@ -25,12 +25,12 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.RejectedWrite;
-import io.quarkiverse.raftconfig.writes.Schedule;
 import io.quarkiverse.raftconfig.writes.Target;
 import io.quarkiverse.raftconfig.writes.TrialBeforeWrite;
 import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.Written;
+import io.quarkiverse.raftconfig.writes.WriteSchedule;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 
@@ -89,16 +89,16 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
     public Uni<Long> rollback(long toRevision, String prefix, WriteOptions options) {
         Transaction rollback = ApiConversion.rollback(toRevision, options);
         Uni<Long> made = client.by(options).flatMap(by -> client.write(write(Write.Kind.ROLLBACK, rollback.named(by), options)
-                .about(new Target.EarlierRevision(toRevision, prefix)))).map(written -> written.rollback().revision());
+                .about(new Target.EarlierRevision(toRevision, prefix)))).map(completed -> completed.rollback().revision());
         return awaitingBeans(made, Long::longValue, options);
     }
 
     private Uni<Outcome.Applied> write(Transaction transaction, WriteOptions options) {
-        Uni<Written> made = client.by(options)
+        Uni<CompletedWrite> made = client.by(options)
                 .flatMap(by -> client.write(write(Write.Kind.CHANGE, transaction.named(by), options)
-                        .scheduled(Schedule.of(options.at(), options.until()))
+                        .scheduled(WriteSchedule.of(options.at(), options.until()))
                         .tried(trial != null ? trial : TrialBeforeWrite.of(options))));
-        return awaitingBeans(made.map(written -> clear(written.applied())), Outcome.Applied::revision, options);
+        return awaitingBeans(made.map(completed -> clear(completed.applied())), Outcome.Applied::revision, options);
     }
 
     /** See {@link WriteOptions#awaitingBeans}. */
@@ -129,9 +129,9 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
     /** With secrets in clear text. */
     private Outcome.Applied clear(Outcome.Applied outcome) {
         return new Outcome.Applied(outcome.revision(), outcome.succeeded(), outcome.results().stream().map(it -> {
-            Property written = it.property();
-            return written == null ? it
-                    : new Outcome.Result(it.name(), client.validator().encryption().clear(written), it.existed());
+            Property completed = it.property();
+            return completed == null ? it
+                    : new Outcome.Result(it.name(), client.validator().encryption().clear(completed), it.existed());
         }).toList(), outcome.repeated());
     }
 
@@ -147,7 +147,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
         return client.by(options)
                 .flatMap(by -> client.write(write(Write.Kind.CANCEL, new Transaction(by, null, null, List.of()), options)
                         .about(new Target.PlanOfProperty(name))))
-                .map(written -> true)
+                .map(completed -> true)
                 // Nothing is planned.
                 .onFailure(failure -> failure instanceof RejectedWrite rejected
                         && rejected.reason() == RejectedWrite.Reason.NOT_FOUND)

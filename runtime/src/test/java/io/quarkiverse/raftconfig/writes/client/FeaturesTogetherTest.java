@@ -43,13 +43,13 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.DuePlans;
-import io.quarkiverse.raftconfig.writes.Schedule;
 import io.quarkiverse.raftconfig.writes.Target;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
+import io.quarkiverse.raftconfig.writes.WriteSchedule;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
-import io.quarkiverse.raftconfig.writes.Written;
 
 /** Where plans meet secrets, retries, rollbacks, proposals and backups. */
 class FeaturesTogetherTest {
@@ -213,11 +213,11 @@ class FeaturesTogetherTest {
 
     @Test
     void theRetryOfATemporaryWriteMayRemoveAnAbsentProperty() {
-        Written first = write(Write.Origin.HTTP, null, MINUTE, "k", put("a", "1"), put("absent", null));
+        CompletedWrite first = write(Write.Origin.HTTP, null, MINUTE, "k", put("a", "1"), put("absent", null));
         store.put("b", "1");
 
         // when it is sent again, then it gets the first result
-        Written second = write(Write.Origin.HTTP, null, MINUTE, "k", put("a", "1"), put("absent", null));
+        CompletedWrite second = write(Write.Origin.HTTP, null, MINUTE, "k", put("a", "1"), put("absent", null));
         assertThat(second.applied().repeated()).isTrue();
         assertThat(second.applied().results()).isEqualTo(first.applied().results());
 
@@ -379,9 +379,10 @@ class FeaturesTogetherTest {
         assertThat(leader.client.state().droppedPlans()).isEmpty();
     }
 
-    private Written write(Write.Origin origin, @Nullable Duration at, @Nullable Duration until, @Nullable String key,
+    private CompletedWrite write(Write.Origin origin, @Nullable Duration at, @Nullable Duration until, @Nullable String key,
             Change... changes) {
-        var schedule = new Schedule(at == null ? null : PlannedTime.after(at), until == null ? null : PlannedTime.after(until),
+        var schedule = new WriteSchedule(at == null ? null : PlannedTime.after(at),
+                until == null ? null : PlannedTime.after(until),
                 null, null);
         return leader.client
                 .write(Write.of(origin, Write.Kind.CHANGE, new Transaction("ann", null, key, List.of(changes)), TIMEOUT)

@@ -36,8 +36,8 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.writes.DuePlans;
-import io.quarkiverse.raftconfig.writes.Schedule;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
+import io.quarkiverse.raftconfig.writes.WriteSchedule;
 
 /**
  * Three nodes make plans, on virtual time, while their clocks differ by an hour and jump, leaders change, and nodes are killed,
@@ -247,7 +247,8 @@ class PlansSimulationTest {
             writes.put(write.value, write);
             var transaction = new Transaction("ann", null, null, List.of(new Change(name, write.value, Expectation.none())));
             Objects.requireNonNull(clients.get(through))
-                    .write(TestWrites.change(transaction, Duration.ofSeconds(5)).scheduled(new Schedule(at, until, null, null)))
+                    .write(TestWrites.change(transaction, Duration.ofSeconds(5))
+                            .scheduled(new WriteSchedule(at, until, null, null)))
                     .subscribe()
                     .with(done -> {
                     }, failure -> {

@@ -26,10 +26,10 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.writes.RejectedWrite;
-import io.quarkiverse.raftconfig.writes.Schedule;
 import io.quarkiverse.raftconfig.writes.Target;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
+import io.quarkiverse.raftconfig.writes.WriteSchedule;
 
 /** Writes that wait for a second person, on one node. */
 class ProposedWritesTest {
@@ -101,7 +101,8 @@ class ProposedWritesTest {
     private Outcome.Applied approve(Proposal proposal, @Nullable PlannedTime at, @Nullable PlannedTime until) {
         return client
                 .write(Write.of(Write.Origin.HTTP, Write.Kind.APPROVAL, new Transaction("ben", null, null, List.of()), TIMEOUT)
-                        .about(new Target.OpenProposal(proposal.revision())).scheduled(new Schedule(at, until, null, null)))
+                        .about(new Target.OpenProposal(proposal.revision()))
+                        .scheduled(new WriteSchedule(at, until, null, null)))
                 .await().indefinitely().applied();
     }
 }

@@ -7,9 +7,9 @@ import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.Target;
 import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.Written;
 import io.smallrye.mutiny.Uni;
 
 /** Writes of the Java API, made of commands. */
@@ -18,19 +18,19 @@ public final class TestWrites {
     }
 
     public static Uni<Outcome.Applied> write(ConfigClient client, Transaction transaction, Duration timeout) {
-        return client.write(change(transaction, timeout)).map(Written::applied);
+        return client.write(change(transaction, timeout)).map(CompletedWrite::applied);
     }
 
     public static Uni<Outcome.Applied> preview(ConfigClient client, Transaction transaction, Duration timeout) {
-        return client.write(change(transaction, timeout).with(Write.Option.DRY_RUN)).map(Written::applied);
+        return client.write(change(transaction, timeout).with(Write.Option.DRY_RUN)).map(CompletedWrite::applied);
     }
 
     public static Uni<Outcome.RolledBack> rollBack(ConfigClient client, Rollback rollback, Duration timeout) {
-        return client.write(of(rollback, timeout)).map(Written::rollback);
+        return client.write(of(rollback, timeout)).map(CompletedWrite::rollback);
     }
 
     public static Uni<Outcome.RolledBack> preview(ConfigClient client, Rollback rollback, Duration timeout) {
-        return client.write(of(rollback, timeout).with(Write.Option.DRY_RUN)).map(Written::rollback);
+        return client.write(of(rollback, timeout).with(Write.Option.DRY_RUN)).map(CompletedWrite::rollback);
     }
 
     public static Write change(Transaction transaction, Duration timeout) {

@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
-import io.quarkiverse.raftconfig.writes.Audit;
+import io.quarkiverse.raftconfig.writes.AuditLog;
 import io.quarkiverse.raftconfig.writes.CallerName;
 import io.quarkiverse.raftconfig.writes.WriteRights;
 import io.quarkus.security.identity.SecurityIdentity;
@@ -134,7 +134,7 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
     }
 
     private Problem forbidden(Right right, String what, String why) {
-        Audit.refused(name, what, "missing right: " + right);
+        AuditLog.refused(name, what, "missing right: " + right);
         return Problem.forbidden(right.toString(), what + why,
                 right.compareTo(Right.WRITE) > 0 ? List.of() : rights.below(right));
     }
@@ -146,12 +146,12 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
 
     /** @param done describes it by its result */
     public <T> Uni<T> audited(String what, Function<T, String> done, Uni<T> operation) {
-        return operation.onItem().invoke(result -> Audit.done(name, done.apply(result))).onFailure().invoke(failure -> {
+        return operation.onItem().invoke(result -> AuditLog.done(name, done.apply(result))).onFailure().invoke(failure -> {
             Problem problem = Problem.of(failure);
             if (problem.is(504)) {
-                Audit.done(name, what + ", outcome unknown");
+                AuditLog.done(name, what + ", outcome unknown");
             } else {
-                Audit.refused(name, what, problem.type());
+                AuditLog.refused(name, what, problem.type());
             }
         });
     }
@@ -162,7 +162,7 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
             return check.get();
         } catch (RuntimeException e) {
             if (!isDryRun) {
-                Audit.refused(name, what, Problem.of(e).type());
+                AuditLog.refused(name, what, Problem.of(e).type());
             }
             throw e;
         }

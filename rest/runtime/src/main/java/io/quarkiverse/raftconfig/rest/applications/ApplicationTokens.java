@@ -35,7 +35,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.writes.Tokens;
+import io.quarkiverse.raftconfig.writes.TokenWriter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -126,7 +126,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
     }
 
     /** With the secrets that the holder reads although they are not its own. */
-    private ObjectNode view(Tokens.Created created, Call call) {
+    private ObjectNode view(TokenWriter.Created created, Call call) {
         Scope scope = created.token().scope();
         ObjectNode view = Views.token(created.token()).put("token", created.text());
         if (settings.followersPort() > 0) {

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
-import io.quarkiverse.raftconfig.writes.Drift;
+import io.quarkiverse.raftconfig.writes.ImportDrift;
 
 /** The JSON of properties and revisions. */
 public final class Views {
@@ -90,11 +90,11 @@ public final class Views {
         return addChange(change, Json.object().put("name", change.name()), rules);
     }
 
-    public static void addDrift(ObjectNode view, List<Drift> drift) {
+    public static void addDrift(ObjectNode view, List<ImportDrift> drift) {
         ArrayNode list = view.putArray("drift");
-        for (Drift each : drift) {
+        for (ImportDrift each : drift) {
             ObjectNode item = list.addObject().put("name", each.name()).put("kind", each.kind().name());
-            Drift.Author author = each.author();
+            ImportDrift.Author author = each.author();
             if (author != null) {
                 item.put("revision", author.revision()).put("by", author.by()).put("at", author.at().toString())
                         .put("comment", author.comment());

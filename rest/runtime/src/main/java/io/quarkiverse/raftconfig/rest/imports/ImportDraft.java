@@ -20,12 +20,12 @@ import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
-import io.quarkiverse.raftconfig.writes.Drift;
 import io.quarkiverse.raftconfig.writes.DriftSearch;
 import io.quarkiverse.raftconfig.writes.FlagChecks;
+import io.quarkiverse.raftconfig.writes.ImportDrift;
 import io.quarkiverse.raftconfig.writes.ImportSource;
+import io.quarkiverse.raftconfig.writes.ImportSourceMarks;
 import io.quarkiverse.raftconfig.writes.RequiredTrials;
-import io.quarkiverse.raftconfig.writes.SourceMarks;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -34,11 +34,11 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
  * All that an import would write in one state, and what its response reports besides the changes.
  *
  * @param before the properties that the file was compared with
- * @param confirmed as in {@link SourceMarks.Marked}
+ * @param confirmed as in {@link ImportSourceMarks.Marked}
  * @param drift that the import keeps, skips or overwrites. The write finds any other drift, and is rejected
  */
 record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges found, List<Change> confirmed,
-        @Nullable String comment, List<Drift> drift, List<String> missingSecrets) {
+        @Nullable String comment, List<ImportDrift> drift, List<String> missingSecrets) {
 
     /**
      * @param revision of {@code state} that the file is based on
@@ -52,10 +52,11 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         ConfigTable table = state.lastingAt(revision);
         FileSecrets secrets = new FileSecrets(table, validator.names(), file.values());
         ImportSource source = options.source();
-        SourceMarks marks = source == null ? null : new SourceMarks(source, state.asOf(revision), validator.names());
+        ImportSourceMarks marks = source == null ? null
+                : new ImportSourceMarks(source, state.asOf(revision), validator.names());
 
-        boolean overwrites = !options.keepsDrift() && options.guards().source() == null;
-        List<Drift> kept = new ArrayList<>();
+        boolean overwrites = !options.keepsDrift() && options.limits().source() == null;
+        List<ImportDrift> kept = new ArrayList<>();
         Function<Change, @Nullable String> untried = untried(file, state, validator);
         FlagChecks flags = new FlagChecks(validator, table,
                 name -> options.replaces() && options.covers(name) && !file.values().containsKey(name));
@@ -71,7 +72,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
                 kept.addAll(new DriftSearch(marks).overwrittenBy(
                         differences.stream().filter(it -> !file.request().caller().rights().needAdminFor(it.name())).toList()));
             }
-            return options.keepsDrift() ? kept.stream().map(Drift::name).collect(Collectors.toSet()) : Set.of();
+            return options.keepsDrift() ? kept.stream().map(ImportDrift::name).collect(Collectors.toSet()) : Set.of();
         });
         FileChanges found = options.skipsRefused() ? possible.withoutHalves(client, uses) : possible;
         found.requireValues(file, secrets);
@@ -83,7 +84,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         // An import also keeps the drift of a property that it skips, and the next import must find it again.
         Set<String> written = found.changes().stream().map(Change::name).collect(Collectors.toSet());
         kept.removeIf(it -> written.contains(it.name()));
-        SourceMarks.Marked marked = marks.mark(found.changes(), sameValues(file, secrets, validator), kept,
+        ImportSourceMarks.Marked marked = marks.mark(found.changes(), sameValues(file, secrets, validator), kept,
                 file.request().comment());
         return new ImportDraft(file, table, found, marked.confirmed(), marked.comment(),
                 overwrites ? new DriftSearch(marks).overwrittenBy(found.changes()) : kept, missing);
@@ -117,7 +118,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         WriteRequest request = file.request();
         List<Change> all = Stream.concat(found.changes().stream(), confirmed.stream()).toList();
         return request.write(Write.Kind.IMPORT, request.transaction(comment, all).expecting(before.revision()))
-                .guardedBy(file.options().guards());
+                .withImportLimits(file.options().limits());
     }
 
     ObjectNode addTo(ObjectNode view) {

@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
-import io.quarkiverse.raftconfig.writes.Guards;
+import io.quarkiverse.raftconfig.writes.ImportLimits;
 import io.quarkiverse.raftconfig.writes.ImportSource;
 
 /**
@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.writes.ImportSource;
  */
 record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile application, String prefix, boolean isOfFlags,
         boolean keepsSecrets,
-        boolean keepsLogLevels, @Nullable ImportSource source, boolean keepsDrift, Guards guards) {
+        boolean keepsLogLevels, @Nullable ImportSource source, boolean keepsDrift, ImportLimits limits) {
 
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
     /** A URL with a user may have a token, which everybody could read in the history. */
@@ -45,11 +45,11 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
         if (source == null && drift != null) {
             call.checks().addViolation("drift", "must be sent together with source");
         }
-        Guards guards = new Guards(removalsMax(call), call.oneOf("unused", "reject") != null,
+        ImportLimits limits = new ImportLimits(removalsMax(call), call.oneOf("unused", "reject") != null,
                 drift == null || drift.equals("reject") ? source : null);
         return new ImportOptions("replace".equals(call.oneOf("mode", "merge", "replace")),
                 call.oneOf("skip", "refused") != null, application, prefix, isOfFlags, call.oneOf("secrets", "missing") != null,
-                call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), guards);
+                call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), limits);
     }
 
     private static @Nullable ImportSource source(Call call, WriteRequest request, String prefix) {
@@ -76,7 +76,7 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
 
     private static long removalsMax(Call call) {
         String count = call.checks().matching(COUNT, "maxRemovals", call.get("maxRemovals"), "must be a number, such as 5");
-        return count != null && COUNT.matcher(count).matches() ? Long.parseLong(count) : Guards.NONE.removalsMax();
+        return count != null && COUNT.matcher(count).matches() ? Long.parseLong(count) : ImportLimits.NONE.removalsMax();
     }
 
     /** As for rights, the prefix ends where a segment does: a replace of {@code shop} must not remove {@code shopping.x}. */

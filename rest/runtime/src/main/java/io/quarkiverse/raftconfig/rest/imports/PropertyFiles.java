@@ -59,8 +59,8 @@ import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
+import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.Written;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -317,7 +317,7 @@ public final class PropertyFiles {
                 .onFailure(it -> it instanceof Refused && !file.options().skipsRefused()
                         && found.withoutHalves(client, uses).changes().size() < found.changes().size())
                 .transform(refused -> Problem.notImported(false, ((Refused) refused).violations()))
-                .flatMap(written -> response(written, draft));
+                .flatMap(completed -> response(completed, draft));
     }
 
     /**
@@ -339,12 +339,12 @@ public final class PropertyFiles {
         return writeResponses.response(request, 200, done, draft.addTo(Json.object().put("revision", done)));
     }
 
-    private Uni<ResponseBuilder> response(Written written, ImportDraft draft) {
+    private Uni<ResponseBuilder> response(CompletedWrite completed, ImportDraft draft) {
         WriteRequest request = draft.file().request();
-        if (written.proposal() != null) {
-            return writeResponses.proposed(request, written, draft.addTo(Json.object()));
+        if (completed.proposal() != null) {
+            return writeResponses.proposed(request, completed, draft.addTo(Json.object()));
         }
-        Outcome.Applied outcome = written.applied();
+        Outcome.Applied outcome = completed.applied();
         ObjectNode view = draft.addTo(Json.object().put("revision", outcome.revision()));
         if (outcome.tellsAll()) {
             Set<String> confirmed = draft.confirmed().stream().map(Change::name).collect(Collectors.toSet());
@@ -354,8 +354,8 @@ public final class PropertyFiles {
             }
             writeResponses.addChanges(request, view, outcome.results().stream().filter(it -> !confirmed.contains(it.name()))
                     .map(it -> new PropertyChange(it.name(), draft.before().get(it.name()).orElse(null), it.property()))
-                    .toList(), written.verdicts());
+                    .toList(), completed.verdicts());
         }
-        return writeResponses.response(request, written, 200, outcome.revision(), view);
+        return writeResponses.response(request, completed, 200, outcome.revision(), view);
     }
 }

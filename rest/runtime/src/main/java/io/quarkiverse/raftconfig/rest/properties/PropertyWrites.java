@@ -27,8 +27,8 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.TextDecoder;
+import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.Written;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -45,7 +45,7 @@ public final class PropertyWrites {
     public Uni<ResponseBuilder> rehearse() {
         WriteRequest request = WriteRequest.rehearsal(client.limits());
         return write(request, request.transaction(null, List.of(new Change("rehearsal", "1", expectation(request)))),
-                written -> written(written, request));
+                completed -> completed(completed, request));
     }
 
     public Uni<ResponseBuilder> put(Call call, String name) {
@@ -65,7 +65,7 @@ public final class PropertyWrites {
         String comment = checks.comment(body);
         call.throwIfInvalid();
         Change change = new Change(name, value, expectation(request));
-        return write(request, transaction(request, comment, List.of(change)), written -> written(written, request));
+        return write(request, transaction(request, comment, List.of(change)), completed -> completed(completed, request));
     }
 
     public Uni<ResponseBuilder> delete(Call call, String name) {
@@ -74,7 +74,7 @@ public final class PropertyWrites {
         WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE);
         call.throwIfInvalid();
         return write(request, transaction(request, null, List.of(new Change(name, null, expectation(request)))),
-                written -> removed(written, request));
+                completed -> removed(completed, request));
     }
 
     public Uni<ResponseBuilder> patch(Call call) {
@@ -88,7 +88,7 @@ public final class PropertyWrites {
         List<Change> changes = changes(body, call.checks());
         call.throwIfInvalid();
         return write(request, transaction(request, null, changes).expecting(request.matchedRevision()),
-                written -> writeResponses.changed(request, written, Json.object()));
+                completed -> writeResponses.changed(request, completed, Json.object()));
     }
 
     /** Makes one of two lists of changes, depending on conditions. */
@@ -103,8 +103,8 @@ public final class PropertyWrites {
         call.throwIfInvalid();
         Transaction transaction = transaction(request, body.comment(), body.success())
                 .comparing(body.compare(), body.failure()).expecting(request.matchedRevision());
-        return write(request, transaction, written -> writeResponses.changed(request, written,
-                Json.object().put("succeeded", written.applied().succeeded())));
+        return write(request, transaction, completed -> writeResponses.changed(request, completed,
+                Json.object().put("succeeded", completed.applied().succeeded())));
     }
 
     private static Expectation expectation(WriteRequest request) {
@@ -138,28 +138,28 @@ public final class PropertyWrites {
 
     /** @param response unless the write waits for an approval */
     private Uni<ResponseBuilder> write(WriteRequest request, Transaction transaction,
-            Function<Written, Uni<ResponseBuilder>> response) {
-        return client.write(request.write(Write.Kind.CHANGE, transaction)).flatMap(written -> written.proposal() == null
-                ? response.apply(written)
-                : writeResponses.proposed(request, written, Json.object()));
+            Function<CompletedWrite, Uni<ResponseBuilder>> response) {
+        return client.write(request.write(Write.Kind.CHANGE, transaction)).flatMap(completed -> completed.proposal() == null
+                ? response.apply(completed)
+                : writeResponses.proposed(request, completed, Json.object()));
     }
 
-    private Uni<ResponseBuilder> written(Written written, WriteRequest request) {
-        Outcome.Applied outcome = written.applied();
+    private Uni<ResponseBuilder> completed(CompletedWrite completed, WriteRequest request) {
+        Outcome.Applied outcome = completed.applied();
         Outcome.Result result = outcome.results().get(0);
-        return writeResponses.response(request, written, result.existed() ? 200 : 201, outcome.revision(),
-                writeResponses.result(request, written));
+        return writeResponses.response(request, completed, result.existed() ? 200 : 201, outcome.revision(),
+                writeResponses.result(request, completed));
     }
 
-    private Uni<ResponseBuilder> removed(Written written, WriteRequest request) {
-        Outcome.Applied outcome = written.applied();
+    private Uni<ResponseBuilder> removed(CompletedWrite completed, WriteRequest request) {
+        Outcome.Applied outcome = completed.applied();
         Outcome.Result result = outcome.results().get(0);
         if (!result.existed()) {
             throw Problem.notFound("There is no property " + result.name());
         }
         // A removed property has no ETag.
         return writeResponses
-                .response(request, written, 200, outcome.revision(), writeResponses.result(request, written))
+                .response(request, completed, 200, outcome.revision(), writeResponses.result(request, completed))
                 .map(response -> response.header("ETag", null));
     }
 }

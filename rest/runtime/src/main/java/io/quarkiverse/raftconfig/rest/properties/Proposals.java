@@ -34,7 +34,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.writes.Audit;
+import io.quarkiverse.raftconfig.writes.AuditLog;
 import io.quarkiverse.raftconfig.writes.Target;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -136,7 +136,7 @@ public final class Proposals {
             Uni<?> stopped = retired == null ? Uni.createFrom().voidItem() : requireStopped.apply(retired);
             return stopped.chain(() -> client.write(whole.write(Write.Kind.APPROVAL, approval)
                     .about(new Target.OpenProposal(number)).with(Write.Option.AFTER_READ)))
-                    .flatMap(written -> writeResponses.changed(whole, written, Json.object()));
+                    .flatMap(completed -> writeResponses.changed(whole, completed, Json.object()));
         }).onFailure(RevisionMismatch.class).transform(mismatch -> Problem.mismatch(mismatch,
                 "Proposal " + number + " can't be approved any more: it has ended, or one of its properties was written since. "
                         + "GET /proposals lists those that are open"));
@@ -152,11 +152,11 @@ public final class Proposals {
         requireWrite(caller, made);
         requireBelow(made, prefix);
         if (!caller.rights().approve()) {
-            Audit.refused(caller.name(), "approve proposal " + revision, "missing role");
+            AuditLog.refused(caller.name(), "approve proposal " + revision, "missing role");
             throw Problem.secondPerson("You need one of the roles in quarkus.raft-config.rights.approve to approve changes");
         }
         if (caller.name().isEmpty() || made.isBy(caller.name())) {
-            Audit.refused(caller.name(), "approve proposal " + revision, "own proposal");
+            AuditLog.refused(caller.name(), "approve proposal " + revision, "own proposal");
             throw Problem.secondPerson("Proposal " + revision + " needs the approval of somebody other than its author, "
                     + Checks.printable(made.by())
                     + ". In an emergency, an administrator can write the values at once, with approval=none and a comment");

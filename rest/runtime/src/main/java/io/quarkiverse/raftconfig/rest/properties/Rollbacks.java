@@ -16,9 +16,9 @@ import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.Target;
 import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.Written;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -57,21 +57,22 @@ public final class Rollbacks {
         Write write = request.write(Write.Kind.ROLLBACK, transaction.expecting(request.matchedRevision()))
                 .about(new Target.EarlierRevision(toRevision, prefix));
         // The response may be as large as an import.
-        return client.write(write).emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(written -> written.proposal() == null
-                ? response(written, toRevision, request)
-                : writeResponses.proposed(request, written, Json.object()));
+        return client.write(write).emitOn(Infrastructure.getDefaultWorkerPool())
+                .flatMap(completed -> completed.proposal() == null
+                        ? response(completed, toRevision, request)
+                        : writeResponses.proposed(request, completed, Json.object()));
     }
 
-    private Uni<ResponseBuilder> response(Written written, long toRevision, WriteRequest request) {
-        Outcome.RolledBack outcome = written.rollback();
+    private Uni<ResponseBuilder> response(CompletedWrite completed, long toRevision, WriteRequest request) {
+        Outcome.RolledBack outcome = completed.rollback();
         ObjectNode view = Json.object().put("revision", outcome.revision()).put("toRevision", toRevision);
-        if (written.rolledBack() != null) {
-            writeResponses.addChanges(request, view, written.rolledBack(), written.verdicts());
+        if (completed.rolledBack() != null) {
+            writeResponses.addChanges(request, view, completed.rolledBack(), completed.verdicts());
         }
         NameRules names = client.validator().names();
-        for (PlanEvent event : written.plans()) {
+        for (PlanEvent event : completed.plans()) {
             view.withArray("plans").add(Views.addApproval(Views.event(event, names), event.plan().name(), names));
         }
-        return writeResponses.response(request, written, outcome.changed() ? 201 : 200, outcome.revision(), view);
+        return writeResponses.response(request, completed, outcome.changed() ? 201 : 200, outcome.revision(), view);
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.rest.http.Checks;
-import io.quarkiverse.raftconfig.writes.Schedule;
+import io.quarkiverse.raftconfig.writes.WriteSchedule;
 
 /**
  * Reads when a write begins and ends from the parameters {@code at} and {@code until}. Each is a time or a duration; that of
@@ -22,10 +22,10 @@ final class ScheduleParameters {
     private ScheduleParameters() {
     }
 
-    static Schedule read(@Nullable String begins, @Nullable String ends, Checks checks) {
+    static WriteSchedule read(@Nullable String begins, @Nullable String ends, Checks checks) {
         PlannedTime at = time("at", begins, checks);
         PlannedTime until = time("until", ends, checks);
-        return new Schedule(at, until, text(begins, at), text(ends, until));
+        return new WriteSchedule(at, until, text(begins, at), text(ends, until));
     }
 
     /** A time in whole seconds and UTC; a duration as it is. */

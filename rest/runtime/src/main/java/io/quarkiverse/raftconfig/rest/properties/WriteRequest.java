@@ -21,8 +21,8 @@ import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Timeout;
-import io.quarkiverse.raftconfig.writes.Schedule;
 import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WriteSchedule;
 
 /**
  * The parameters and headers of a write.
@@ -39,7 +39,7 @@ import io.quarkiverse.raftconfig.writes.Write;
  */
 public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, boolean skipsApproval, boolean skipsTrial,
         Set<Write.Option> options,
-        @Nullable String comment, Timeout timeout, @Nullable TrialReport trial, Schedule schedule, @Nullable Long ifMatch,
+        @Nullable String comment, Timeout timeout, @Nullable TrialReport trial, WriteSchedule schedule, @Nullable Long ifMatch,
         boolean isForNew, @Nullable String idempotencyKey) {
 
     /** The parameters of a write whose new values instances can try first. */
@@ -63,7 +63,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
     /** A dry run without conditions. */
     static WriteRequest rehearsal(TimeLimits limits) {
         return new WriteRequest(new Caller("", Rights.ALL, null), true, false, false, false, Set.of(), null,
-                new Timeout(limits.request(), System.nanoTime()), null, Schedule.NOW, null, false, null);
+                new Timeout(limits.request(), System.nanoTime()), null, WriteSchedule.NOW, null, false, null);
     }
 
     public static WriteRequest ofImport(Call call) {
@@ -93,7 +93,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
                 supported.contains("trial") && "none".equals(call.get("trial")),
                 options(call, supported),
                 supported.contains("comment") ? checks.comment(call.get("comment")) : null, call.timeout(), trial,
-                supported.contains("at") ? schedule(call, trial) : Schedule.NOW, ifMatch, noneMatch != null,
+                supported.contains("at") ? schedule(call, trial) : WriteSchedule.NOW, ifMatch, noneMatch != null,
                 // Different callers can use the same key without a conflict.
                 key == null ? null : StampedCommand.keyOf(Caller.of(call).name(), key));
     }
@@ -143,8 +143,8 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
         return new TrialReport(duration, leaveOut, acceptsUnjudged, call.context(), sendsEvents);
     }
 
-    private static Schedule schedule(Call call, @Nullable TrialReport trial) {
-        Schedule schedule = ScheduleParameters.read(call.get("at"), call.get("until"), call.checks());
+    private static WriteSchedule schedule(Call call, @Nullable TrialReport trial) {
+        WriteSchedule schedule = ScheduleParameters.read(call.get("at"), call.get("until"), call.checks());
         if (trial != null && schedule.isLater()) {
             call.checks().addViolation("trial",
                     "must not be sent together with at. Try the value when the change is to begin");
@@ -153,7 +153,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
     }
 
     /** The same request, with the trial and the times of a proposal that it approves. */
-    WriteRequest with(@Nullable TrialReport newTrial, Schedule newSchedule) {
+    WriteRequest with(@Nullable TrialReport newTrial, WriteSchedule newSchedule) {
         return new WriteRequest(caller, isDryRun, awaitsMembers, skipsApproval, skipsTrial, options, comment, timeout,
                 newTrial,
                 newSchedule, ifMatch, isForNew, idempotencyKey);

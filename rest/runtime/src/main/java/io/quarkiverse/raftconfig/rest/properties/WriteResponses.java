@@ -46,8 +46,8 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
-import io.quarkiverse.raftconfig.writes.Written;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -78,15 +78,15 @@ public final class WriteResponses {
     }
 
     /** The result of a write of one property. */
-    ObjectNode result(WriteRequest request, Written written) {
-        Outcome.Applied outcome = written.applied();
-        return result(request, outcome.results().get(0), outcome.revision(), effectsOf(written));
+    ObjectNode result(WriteRequest request, CompletedWrite completed) {
+        Outcome.Applied outcome = completed.applied();
+        return result(request, outcome.results().get(0), outcome.revision(), effectsOf(completed));
     }
 
-    private EffectViews.OfWrite effectsOf(Written written) {
+    private EffectViews.OfWrite effectsOf(CompletedWrite completed) {
         Map<String, @Nullable Property> values = new HashMap<>();
-        written.applied().results().forEach(it -> values.put(it.name(), it.property()));
-        return effects.of(values, written.verdicts());
+        completed.applied().results().forEach(it -> values.put(it.name(), it.property()));
+        return effects.of(values, completed.verdicts());
     }
 
     private ObjectNode result(WriteRequest request, Outcome.Result result, long revision, EffectViews.OfWrite write) {
@@ -144,25 +144,25 @@ public final class WriteResponses {
     }
 
     /** The response to a write of several properties. */
-    Uni<ResponseBuilder> changed(WriteRequest request, Written written, ObjectNode view) {
-        Outcome.Applied outcome = written.applied();
+    Uni<ResponseBuilder> changed(WriteRequest request, CompletedWrite completed, ObjectNode view) {
+        Outcome.Applied outcome = completed.applied();
         view.put("revision", outcome.revision());
         if (outcome.tellsAll()) {
             ArrayNode list = view.putArray("changes");
-            EffectViews.OfWrite write = effectsOf(written);
+            EffectViews.OfWrite write = effectsOf(completed);
             outcome.results().forEach(it -> list.add(result(request, it, outcome.revision(), write)));
         }
-        return response(request, written, 200, outcome.revision(), view);
+        return response(request, completed, 200, outcome.revision(), view);
     }
 
     /** The response to a write that waits for an approval. */
-    public Uni<ResponseBuilder> proposed(WriteRequest request, Written written, ObjectNode view) {
-        Proposal proposal = Objects.requireNonNull(written.proposal());
+    public Uni<ResponseBuilder> proposed(WriteRequest request, CompletedWrite completed, ObjectNode view) {
+        Proposal proposal = Objects.requireNonNull(completed.proposal());
         VisibleState state = node.state().visible();
         ObjectNode proposed = Views.proposal(proposal, state, names);
         Map<String, @Nullable Property> values = new HashMap<>();
         state.differenceOf(proposal).changes().forEach(it -> values.put(it.name(), it.after()));
-        EffectViews.OfWrite write = effects.of(values, written.verdicts());
+        EffectViews.OfWrite write = effects.of(values, completed.verdicts());
         for (JsonNode change : proposed.path("changes")) {
             Property property = values.get(change.path("name").asText());
             if (property != null) {
@@ -170,18 +170,19 @@ public final class WriteResponses {
             }
         }
         view.set("proposal", proposed);
-        return response(request, written, 202, proposal.revision(), view).map(it -> it.header("ETag", null));
+        return response(request, completed, 202, proposal.revision(), view).map(it -> it.header("ETag", null));
     }
 
-    /** As the other method, with what {@code written} has cancelled, and who could not check it. */
-    public Uni<ResponseBuilder> response(WriteRequest request, Written written, int status, long revision, ObjectNode view) {
-        EffectViews.addIfAny(view, "unchecked", written.verdicts().unchecked());
-        EffectViews.addIfAny(view, "partlyChecked", written.verdicts().partlyChecked());
-        written.startProblems().forEach(problem -> view.withArray("startProblems").addObject().put("name", problem.name())
+    /** As the other method, with what {@code completed} has cancelled, and who could not check it. */
+    public Uni<ResponseBuilder> response(WriteRequest request, CompletedWrite completed, int status, long revision,
+            ObjectNode view) {
+        EffectViews.addIfAny(view, "unchecked", completed.verdicts().unchecked());
+        EffectViews.addIfAny(view, "partlyChecked", completed.verdicts().partlyChecked());
+        completed.startProblems().forEach(problem -> view.withArray("startProblems").addObject().put("name", problem.name())
                 .put("message", problem.message()));
-        if (!written.cancelled().isEmpty()) {
+        if (!completed.cancelled().isEmpty()) {
             ArrayNode list = view.putArray("cancelled");
-            written.cancelled().forEach(it -> list.add(Views.planned(it, names)));
+            completed.cancelled().forEach(it -> list.add(Views.planned(it, names)));
         }
         return response(request, status, revision, view);
     }

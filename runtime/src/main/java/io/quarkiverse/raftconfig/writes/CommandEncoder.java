@@ -20,21 +20,21 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /** Makes the command of a write that has passed its rules: with the internal names of plans and proposals, in clear text. */
-record Encoding(Node node, Encryption encryption) {
+record CommandEncoder(Node node, Encryption encryption) {
     /** The command that makes the changes of {@code write}, or plans them. */
-    StampedCommand ofChanges(Write write, Basis basis) {
+    StampedCommand ofChanges(Write write, WriteContext context) {
         Transaction asked = write.transaction();
-        if (write.target() instanceof Target.EarlierRevision to && isLeftToState(to, write.origin(), basis)) {
+        if (write.target() instanceof Target.EarlierRevision to && isLeftToState(to, write.origin(), context)) {
             return to.asCommand(asked);
         }
-        Transaction planned = write.schedule().isNow() ? asked : planned(asked, write.schedule(), basis);
+        Transaction planned = write.schedule().isNow() ? asked : planned(asked, write.schedule(), context);
         Transaction whole = withInternal(planned, write);
         boolean isTried = write.trial() != null && !write.isOnlyChecked();
         if (!isTried && write.kind() != Write.Kind.APPROVAL) {
             return whole;
         }
         // Only the compares show that a property is unchanged whose change begins later.
-        return ifUnchanged(whole, basis).comparing(write.schedule().isLater() ? planned.compares() : List.of(), List.of())
+        return ifUnchanged(whole, context).comparing(write.schedule().isLater() ? planned.compares() : List.of(), List.of())
                 .expecting(isTried ? Transaction.ANY_REVISION : asked.expectedRevision());
     }
 
@@ -61,10 +61,10 @@ record Encoding(Node node, Encryption encryption) {
      * Whether the state can find the changes of a rollback itself, when it applies it. Otherwise they are sent as a
      * transaction: the state would remove a proposal that is made just now, or let one person undo what two have just approved.
      */
-    private boolean isLeftToState(Target.EarlierRevision to, Write.Origin origin, Basis basis) {
+    private boolean isLeftToState(Target.EarlierRevision to, Write.Origin origin, WriteContext context) {
         boolean meetsApprovals = encryption.names().haveApprovals()
                 && (origin == Write.Origin.HTTP || Proposal.areBelow(to.prefix()));
-        return !meetsApprovals && !needsTransaction(to, basis.stored());
+        return !meetsApprovals && !needsTransaction(to, context.stored());
     }
 
     /** The state would restore or end proposals, and give a property an encrypted value that is bound to a plan. */
@@ -75,12 +75,12 @@ record Encoding(Node node, Encryption encryption) {
     }
 
     /** Below {@link FeatureLevel#PLANS_OF_STATE}, a duration becomes a time by the clock of this node. */
-    private Transaction planned(Transaction write, Schedule schedule, Basis basis) {
+    private Transaction planned(Transaction write, WriteSchedule schedule, WriteContext context) {
         if (node.status().reads(FeatureLevel.PLANS_OF_STATE)) {
-            return basis.clear().planned(write, schedule.at(), schedule.until(), false);
+            return context.clear().planned(write, schedule.at(), schedule.until(), false);
         }
         Instant begin = schedule.begin(Instant.ofEpochMilli(node.wallClockMillis()));
-        return basis.clear().planned(write, schedule.isLater() ? PlannedTime.at(begin) : null,
+        return context.clear().planned(write, schedule.isLater() ? PlannedTime.at(begin) : null,
                 schedule.until() == null ? null : PlannedTime.at(schedule.until().from(begin)), true);
     }
 
@@ -96,10 +96,10 @@ record Encoding(Node node, Encryption encryption) {
         return Plans.begun(command, node.clocks());
     }
 
-    /** The same write, if each property is still as it is in {@code basis}. */
-    static Transaction ifUnchanged(Transaction transaction, Basis basis) {
+    /** The same write, if each property is still as it is in {@code context}. */
+    static Transaction ifUnchanged(Transaction transaction, WriteContext context) {
         return transaction.with(transaction.changes().stream()
-                .map(it -> new Change(it.name(), it.value(), basis.unchanged(it.name()))).toList(), List.of())
+                .map(it -> new Change(it.name(), it.value(), context.unchanged(it.name()))).toList(), List.of())
                 .expecting(Transaction.ANY_REVISION);
     }
 }

@@ -31,7 +31,7 @@ import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 
 /** What a restore answers, and what of it never reaches the log. */
-class RestoresTest {
+class BackupRestorerTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final InMemoryNode replica = new InMemoryNode();

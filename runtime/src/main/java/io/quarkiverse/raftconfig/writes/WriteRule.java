@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.writes;
 
-/** What a write must pass. {@link Policy} says which writes, and {@link RuleChecks} has the code. */
-enum Rule {
+/** What a write must pass. {@link WritePolicy} says which writes, and {@link RuleChecks} has the code. */
+enum WriteRule {
     /** A begin and an end are in the future. */
     TIMES,
     /** With {@code secret=true}: this node has a key. */
@@ -31,10 +31,10 @@ enum Rule {
 
     /** Conditions hold now, where the write would otherwise use up its idempotency key or be sent in vain. */
     CONDITIONS,
-    /** It overwrites nothing that others have changed since the last import from the source in its {@link Guards}. */
+    /** It overwrites nothing that others have changed since the last import from the source in its {@link ImportLimits}. */
     DRIFT,
 
-    /** It removes at most as many properties as its {@link Guards} allow. */
+    /** It removes at most as many properties as its {@link ImportLimits} allow. */
     REMOVALS,
     /** No other end is planned before a begin, and this node can read the values that an end restores. */
     PLANNABLE,
@@ -47,7 +47,7 @@ enum Rule {
 
     /** Another application with a name knows its own names that get new values. */
     KNOWN_NAMES,
-    /** An application uses each name that gets a new value, if its {@link Guards} demand that. */
+    /** An application uses each name that gets a new value, if its {@link ImportLimits} demand that. */
     USED_NAMES,
     /** The running applications that read a secret have the key with which it is encrypted. */
     READABLE_SECRETS,

@@ -25,18 +25,18 @@ import io.smallrye.mutiny.Uni;
  * Logs who changed what, and whose requests were rejected, in the category {@code io.quarkiverse.raftconfig.audit}. A line
  * contains property names, never values or comments.
  */
-public final class Audit {
-    private Audit() {
+public final class AuditLog {
+    private AuditLog() {
     }
 
     /**
      * The same call, which also logs its result. It logs on the thread of the subscriber, never on the loop of the node. The
      * route of a restore logs it as an operation of an administrator.
      */
-    static Uni<Written> of(Attempt attempt, Uni<Written> call) {
-        return attempt.asked.is(Write.Option.DRY_RUN) || attempt.asked.kind() == Write.Kind.RESTORE ? call
-                : call.onItem().invoke(() -> made(attempt.write, attempt.outcome))
-                        .onFailure().invoke(failure -> failed(attempt, failure));
+    static Uni<CompletedWrite> of(PendingWrite pending, Uni<CompletedWrite> call) {
+        return pending.asked.is(Write.Option.DRY_RUN) || pending.asked.kind() == Write.Kind.RESTORE ? call
+                : call.onItem().invoke(() -> made(pending.write, pending.outcome))
+                        .onFailure().invoke(failure -> failed(pending, failure));
     }
 
     private static void made(Write write, @Nullable Outcome outcome) {
@@ -57,8 +57,8 @@ public final class Audit {
         }
     }
 
-    private static void failed(Attempt attempt, Throwable failure) {
-        Write write = attempt.write;
+    private static void failed(PendingWrite pending, Throwable failure) {
+        Write write = pending.write;
         String by = write.transaction().by();
         TrialBeforeWrite trial = write.trial();
         if (trial != null && trial.hasFailed()) {
@@ -66,7 +66,7 @@ public final class Audit {
             refused(by, what(write), "its trial has failed");
         } else if (failure instanceof OutcomeUnknown) {
             done(by, what(write) + ", outcome unknown");
-        } else if (failure instanceof Refused && attempt.rule == Rule.REQUIRED_TRIAL) {
+        } else if (failure instanceof Refused && pending.rule == WriteRule.REQUIRED_TRIAL) {
             refused(by, what(write), "not tried first");
         } else if (failure instanceof RejectedWrite rejected && rejected.reason() == RejectedWrite.Reason.NO_CONDITION) {
             refused(by, what(write), "precondition-required");

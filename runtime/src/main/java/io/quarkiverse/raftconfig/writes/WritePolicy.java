@@ -1,28 +1,28 @@
 package io.quarkiverse.raftconfig.writes;
 
-import static io.quarkiverse.raftconfig.writes.Rule.APPROVAL;
-import static io.quarkiverse.raftconfig.writes.Rule.CHECKED;
-import static io.quarkiverse.raftconfig.writes.Rule.CONDITIONS;
-import static io.quarkiverse.raftconfig.writes.Rule.DRIFT;
-import static io.quarkiverse.raftconfig.writes.Rule.IF_MATCH;
-import static io.quarkiverse.raftconfig.writes.Rule.KEY;
-import static io.quarkiverse.raftconfig.writes.Rule.KNOWN_NAMES;
-import static io.quarkiverse.raftconfig.writes.Rule.NAMES;
-import static io.quarkiverse.raftconfig.writes.Rule.NEW_VALUES;
-import static io.quarkiverse.raftconfig.writes.Rule.NEXT_START;
-import static io.quarkiverse.raftconfig.writes.Rule.OTHER_APPLICATIONS;
-import static io.quarkiverse.raftconfig.writes.Rule.PLANNABLE;
-import static io.quarkiverse.raftconfig.writes.Rule.PROPOSABLE;
-import static io.quarkiverse.raftconfig.writes.Rule.READABLE_SECRETS;
-import static io.quarkiverse.raftconfig.writes.Rule.REMOVALS;
-import static io.quarkiverse.raftconfig.writes.Rule.REQUIRED_TRIAL;
-import static io.quarkiverse.raftconfig.writes.Rule.RESERVED_NAMES;
-import static io.quarkiverse.raftconfig.writes.Rule.RIGHTS;
-import static io.quarkiverse.raftconfig.writes.Rule.SIZE;
-import static io.quarkiverse.raftconfig.writes.Rule.TIMES;
-import static io.quarkiverse.raftconfig.writes.Rule.TRIABLE;
-import static io.quarkiverse.raftconfig.writes.Rule.TYPES;
-import static io.quarkiverse.raftconfig.writes.Rule.USED_NAMES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.APPROVAL;
+import static io.quarkiverse.raftconfig.writes.WriteRule.CHECKED;
+import static io.quarkiverse.raftconfig.writes.WriteRule.CONDITIONS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.DRIFT;
+import static io.quarkiverse.raftconfig.writes.WriteRule.IF_MATCH;
+import static io.quarkiverse.raftconfig.writes.WriteRule.KEY;
+import static io.quarkiverse.raftconfig.writes.WriteRule.KNOWN_NAMES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.NAMES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.NEW_VALUES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.NEXT_START;
+import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.PLANNABLE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.READABLE_SECRETS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.REMOVALS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.REQUIRED_TRIAL;
+import static io.quarkiverse.raftconfig.writes.WriteRule.RESERVED_NAMES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.RIGHTS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.TIMES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.TRIABLE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.TYPES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.USED_NAMES;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -30,20 +30,21 @@ import java.util.Set;
 
 /**
  * Which rules a write must pass. Their order is that of the errors that clients see. {@code docs/architecture.md} has the same
- * table, and {@code PolicyTest} compares them.
+ * table, and {@code WritePolicyTest} compares them.
  */
-final class Policy {
+final class WritePolicy {
 
     /** Whatever the kind: to a member, a rollback that was sent as a transaction looks like any other. */
-    private static final List<Rule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, CHECKED);
+    private static final List<WriteRule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES,
+            CHECKED);
     /** The application's own code may write what people may not. */
-    private static final Set<Rule> ONLY_OVER_HTTP = EnumSet.of(KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS,
+    private static final Set<WriteRule> ONLY_OVER_HTTP = EnumSet.of(KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS,
             DRIFT, REMOVALS, KNOWN_NAMES, USED_NAMES);
 
-    private Policy() {
+    private WritePolicy() {
     }
 
-    static List<Rule> of(Write.Kind kind, Write.Origin origin) {
+    static List<WriteRule> of(Write.Kind kind, Write.Origin origin) {
         return switch (origin) {
             case HTTP -> of(kind);
             case JAVA, LEADER -> of(kind).stream().filter(it -> !ONLY_OVER_HTTP.contains(it)).toList();
@@ -51,7 +52,7 @@ final class Policy {
         };
     }
 
-    private static List<Rule> of(Write.Kind kind) {
+    private static List<WriteRule> of(Write.Kind kind) {
         return switch (kind) {
             case CHANGE -> List.of(TIMES, KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
                     CONDITIONS, PLANNABLE, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, READABLE_SECRETS, CHECKED, TRIABLE);
@@ -71,7 +72,7 @@ final class Policy {
         };
     }
 
-    static boolean requires(Rule rule, Write write) {
+    static boolean requires(WriteRule rule, Write write) {
         return of(write.kind(), write.origin()).contains(rule);
     }
 }

@@ -16,8 +16,8 @@ import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /** The exceptions of the Java API with which a write is rejected. */
-final class Rejections {
-    private Rejections() {
+final class WriteErrors {
+    private WriteErrors() {
     }
 
     /** @throws Refused unless there are none */

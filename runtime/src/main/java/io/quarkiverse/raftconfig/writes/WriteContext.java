@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.properties.state.VisibleState;
  *
  * @param now as far as this node knows the clocks
  */
-record Basis(PublishedState stored, Encryption encryption, Clocks now) {
+record WriteContext(PublishedState stored, Encryption encryption, Clocks now) {
     VisibleState visible() {
         return stored.visible();
     }
@@ -94,7 +94,7 @@ record Basis(PublishedState stored, Encryption encryption, Clocks now) {
                 : Stream.empty();
     }
 
-    Basis asOf(long revision) {
-        return new Basis(stored.asOf(revision), encryption, now);
+    WriteContext asOf(long revision) {
+        return new WriteContext(stored.asOf(revision), encryption, now);
     }
 }

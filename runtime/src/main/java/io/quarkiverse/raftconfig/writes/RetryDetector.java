@@ -39,26 +39,26 @@ import io.quarkiverse.raftconfig.properties.state.VisibleState;
  *
  * @param keysAgeMillis how long a key is remembered
  */
-record Retries(long keysAgeMillis) {
-    /** Whether {@code basis} knows the key of {@code write}. A dry run ignores its key. */
-    boolean mayBeOne(Write write, Basis basis) {
-        return earlier(write, basis) != null;
+record RetryDetector(long keysAgeMillis) {
+    /** Whether {@code context} knows the key of {@code write}. A dry run ignores its key. */
+    boolean mayBeOne(Write write, WriteContext context) {
+        return earlier(write, context) != null;
     }
 
-    private PublishedState.@Nullable Earlier earlier(Write write, Basis basis) {
+    private PublishedState.@Nullable Earlier earlier(Write write, WriteContext context) {
         return write.transaction().idempotencyKey() == null || write.is(Write.Option.DRY_RUN) ? null
-                : basis.stored().earlierWith(stamped(write.transaction(), basis));
+                : context.stored().earlierWith(stamped(write.transaction(), context));
     }
 
-    /** The state that the first attempt of {@code write} has changed, as far as it is known; otherwise {@code basis}. */
-    Basis beforeFirstAttempt(Write write, Basis basis) {
-        PublishedState.Earlier earlier = earlier(write, basis);
+    /** The state that the first attempt of {@code write} has changed, as far as it is known; otherwise {@code context}. */
+    WriteContext beforeFirstAttempt(Write write, WriteContext context) {
+        PublishedState.Earlier earlier = earlier(write, context);
         long before = earlier == null || earlier.hasFailed() ? -1 : earlier.revision() - 1;
-        return before >= 0 && basis.visible().reaches(before) ? basis.asOf(before) : basis;
+        return before >= 0 && context.visible().reaches(before) ? context.asOf(before) : context;
     }
 
-    private StampedCommand stamped(StampedCommand command, Basis basis) {
-        return command.stamped(new Transaction.Stamp(basis.now().logMillis(), 0, keysAgeMillis));
+    private StampedCommand stamped(StampedCommand command, WriteContext context) {
+        return command.stamped(new Transaction.Stamp(context.now().logMillis(), 0, keysAgeMillis));
     }
 
     /**
@@ -67,20 +67,20 @@ record Retries(long keysAgeMillis) {
      * @throws RaftConfigException if the first write was rejected, or was another write
      */
     @Nullable
-    Written firstResult(Write write, Basis basis) {
-        PublishedState.Earlier earlier = earlier(write, basis);
+    CompletedWrite firstResult(Write write, WriteContext context) {
+        PublishedState.Earlier earlier = earlier(write, context);
         if (earlier == null) {
             return null;
         }
-        Written first = byFingerprint(write, earlier.revision(), basis);
+        CompletedWrite first = byFingerprint(write, earlier.revision(), context);
         boolean dependsOnState = write.target() != null || !write.schedule().isNow();
         if (first == null && dependsOnState && earlier.hasFailed()) {
-            throw new RevisionMismatch(Outcome.WHOLE_STATE, basis.stored().revision());
+            throw new RevisionMismatch(Outcome.WHOLE_STATE, context.stored().revision());
         } else if (first == null && dependsOnState && earlier.revision() > 0) {
-            first = byHistory(write, earlier.revision(), basis);
+            first = byHistory(write, earlier.revision(), context);
         }
         if (first == null) {
-            throw Rejections.keyReused();
+            throw WriteErrors.keyReused();
         }
         return first;
     }
@@ -89,30 +89,30 @@ record Retries(long keysAgeMillis) {
      * For an import whose changes can't be computed again, because the history no longer has the revision that it expects. It
      * is a retry if its key has made the next one.
      */
-    boolean hasMadeNextRevision(Write write, Basis basis) {
-        PublishedState.Earlier earlier = earlier(write, basis);
+    boolean hasMadeNextRevision(Write write, WriteContext context) {
+        PublishedState.Earlier earlier = earlier(write, context);
         return earlier != null && earlier.revision() == write.transaction().expectedRevision() + 1;
     }
 
-    private @Nullable Written byFingerprint(Write write, long revision, Basis basis) {
-        VisibleState state = basis.visible();
+    private @Nullable CompletedWrite byFingerprint(Write write, long revision, WriteContext context) {
+        VisibleState state = context.visible();
         // A follower adds its name to the author, which the fingerprint does not cover.
         Revision made = revision < state.oldestRevision() ? null : state.findRevision(revision);
-        for (StampedCommand command : commands(write, revision, basis)) {
-            Outcome outcome = basis.stored().answerTo(stamped(made == null ? command : command.named(made.by()), basis));
+        for (StampedCommand command : commands(write, revision, context)) {
+            Outcome outcome = context.stored().answerTo(stamped(made == null ? command : command.named(made.by()), context));
             if (outcome != null) {
-                Rejections.throwIfRejected(outcome, command);
+                WriteErrors.throwIfRejected(outcome, command);
                 if (outcome instanceof Outcome.Applied applied && !applied.succeeded() && write.is(Write.Option.PROPOSED)) {
-                    throw Rejections.compareFailed((Transaction) command, applied);
+                    throw WriteErrors.compareFailed((Transaction) command, applied);
                 }
-                return Results.of(write, outcome, basis, state);
+                return OutcomeDecoder.of(write, outcome, context, state);
             }
         }
         return null;
     }
 
     /** What the first attempt may have sent. It may have encrypted its secrets with another key, or not at all. */
-    private List<? extends StampedCommand> commands(Write write, long revision, Basis basis) {
+    private List<? extends StampedCommand> commands(Write write, long revision, WriteContext context) {
         Transaction asked = write.transaction();
         if (write.target() instanceof Target.EarlierRevision to) {
             // As a transaction without changes if there was nothing to do.
@@ -120,47 +120,47 @@ record Retries(long keysAgeMillis) {
         } else if (write.target() != null) {
             return List.of();
         }
-        Predicate<String> marked = beforeFirstAttempt(write, basis).secretsIn(write);
+        Predicate<String> marked = beforeFirstAttempt(write, context).secretsIn(write);
         if (write.is(Write.Option.PROPOSED)) {
-            return basis.encryption().copies(Encoding.ofProposal(write), marked);
+            return context.encryption().copies(CommandEncoder.ofProposal(write), marked);
         }
         List<Transaction> forms = new ArrayList<>();
         if (write.trial() == null && write.schedule().isNow()) {
             forms.add(asked);
         } else if (write.trial() != null) {
             // A write that has changed nothing has made no revision.
-            LongStream.of(revision - 1, revision).filter(it -> it >= 0 && basis.visible().reaches(it))
-                    .forEach(it -> forms.add(Encoding.ifUnchanged(asked, basis.asOf(it))));
+            LongStream.of(revision - 1, revision).filter(it -> it >= 0 && context.visible().reaches(it))
+                    .forEach(it -> forms.add(CommandEncoder.ifUnchanged(asked, context.asOf(it))));
             forms.removeIf(it -> !write.schedule().isNow() && it.changes().stream().anyMatch(change -> change.value() != null));
         } else if (asked.changes().stream().allMatch(it -> it.value() == null)) {
             // To remove absent properties needs no plan.
             forms.add(ClearState.EMPTY.planned(asked, write.schedule().at(), write.schedule().until(), false));
         }
-        return forms.stream().flatMap(it -> basis.encryption().copies(it, marked).stream())
+        return forms.stream().flatMap(it -> context.encryption().copies(it, marked).stream())
                 // A write that has stored these values in clear text was another one.
                 .filter(it -> !write.is(Write.Option.SECRET) || it.clearTextNames().findAny().isEmpty()).toList();
     }
 
-    private static @Nullable Written byHistory(Write write, long revision, Basis basis) {
-        VisibleState state = basis.visible();
+    private static @Nullable CompletedWrite byHistory(Write write, long revision, WriteContext context) {
+        VisibleState state = context.visible();
         if (write.target() instanceof Target.EarlierRevision to) {
-            return ofRollback(to, revision, basis);
+            return ofRollback(to, revision, context);
         } else if (write.target() instanceof Target.PlanOfProperty plan) {
             return ofCancel(plan.name(), revision, state);
         } else if (write.target() instanceof Target.OpenProposal open) {
             return ofApproval(open.revision(), revision, state);
         }
-        return write.is(Write.Option.PROPOSED) ? null : ofScheduled(write, revision, basis);
+        return write.is(Write.Option.PROPOSED) ? null : ofScheduled(write, revision, context);
     }
 
     /** It is the same write if it has planned the same values. A duration gives another time now, so times don't count. */
-    private static @Nullable Written ofScheduled(Write write, long revision, Basis basis) {
-        VisibleState state = basis.visible();
+    private static @Nullable CompletedWrite ofScheduled(Write write, long revision, WriteContext context) {
+        VisibleState state = context.visible();
         Revision made = state.findRevision(revision);
         if (made == null || state.planEvents(revision).isEmpty() || made.changes().isEmpty() != write.schedule().isLater()) {
             return null;
         }
-        Map<String, Outcome.Result> clear = results(revision, basis.clear());
+        Map<String, Outcome.Result> clear = results(revision, context.clear());
         Map<String, Outcome.Result> shown = write.schedule().isLater() ? clear : results(revision, state);
         List<Outcome.Result> results = new ArrayList<>();
         for (Change change : write.transaction().changes()) {
@@ -184,24 +184,25 @@ record Retries(long keysAgeMillis) {
         for (PlanEvent event : state.planEvents(revision)) {
             PlannedChange plan = event.plan();
             if (event.type() == PlanEvent.Type.PLANNED && plan.kind() == PlannedChange.Kind.BEGIN) {
-                results.putIfAbsent(plan.name(), Results.planned(new Change(plan.name(), plan.value(), Expectation.none()),
-                        made, state.at(revision).get(plan.name()).orElse(null)));
+                results.putIfAbsent(plan.name(),
+                        OutcomeDecoder.planned(new Change(plan.name(), plan.value(), Expectation.none()),
+                                made, state.at(revision).get(plan.name()).orElse(null)));
             }
         }
         return results;
     }
 
     /** A rollback that was sent as a transaction is the same if it has left the properties as they were at that revision. */
-    private static @Nullable Written ofRollback(Target.EarlierRevision to, long revision, Basis basis) {
-        ClearState state = basis.clear();
-        Written made = Results.ofRollback(new Outcome.RolledBack(revision, true, true), basis.visible());
+    private static @Nullable CompletedWrite ofRollback(Target.EarlierRevision to, long revision, WriteContext context) {
+        ClearState state = context.clear();
+        CompletedWrite made = OutcomeDecoder.ofRollback(new Outcome.RolledBack(revision, true, true), context.visible());
         if (to.revision() >= revision) {
             return null;
         } else if (revision < state.oldestRevision()) {
             // Nothing is left to compare. With approvals, most rollbacks are transactions.
-            return basis.encryption().names().haveApprovals() ? made : null;
+            return context.encryption().names().haveApprovals() ? made : null;
         }
-        Proposal proposal = basis.visible().proposalMadeAt(revision);
+        Proposal proposal = context.visible().proposalMadeAt(revision);
         // The holder of a token lacks the revisions of other applications.
         List<PropertyChange> changes = Optional.ofNullable(state.findRevision(revision)).map(Revision::changes)
                 .orElse(List.of());
@@ -211,16 +212,16 @@ record Retries(long keysAgeMillis) {
         if (names.isEmpty() || !names.stream().allMatch(it -> it.startsWith(to.prefix()))) {
             return null;
         } else if (proposal != null) {
-            return Written.of(proposal, true);
+            return CompletedWrite.of(proposal, true);
         } else if (!state.reaches(to.revision())) {
-            return basis.encryption().names().haveApprovals() ? made : null;
+            return context.encryption().names().haveApprovals() ? made : null;
         }
         ConfigTable afterEnds = state.lastingAt(to.revision());
         return state.diff(to.revision(), revision, to.prefix()).stream().allMatch(it -> afterEnds.get(it.name())
                 .map(Property::value).equals(Optional.ofNullable(it.after()).map(Property::value))) ? made : null;
     }
 
-    private static @Nullable Written ofApproval(long proposed, long revision, VisibleState state) {
+    private static @Nullable CompletedWrite ofApproval(long proposed, long revision, VisibleState state) {
         Proposal proposal = state.endedProposals().filter(it -> it.end().revision() == revision).map(Proposal.Ended::proposal)
                 .filter(it -> it.revision() == proposed).findFirst().orElse(null);
         if (proposal == null) {
@@ -232,10 +233,10 @@ record Retries(long keysAgeMillis) {
                 .map(it -> made.getOrDefault(it, new Outcome.Result(it, null, false))).toList());
     }
 
-    private static @Nullable Written ofCancel(String name, long revision, VisibleState state) {
+    private static @Nullable CompletedWrite ofCancel(String name, long revision, VisibleState state) {
         Proposal proposal = state.proposalMadeAt(revision);
         if (proposal != null) {
-            return proposal.names().equals(List.of(name)) ? Written.of(proposal, true) : null;
+            return proposal.names().equals(List.of(name)) ? CompletedWrite.of(proposal, true) : null;
         }
         List<PlannedChange> cancelled = state.planEvents(revision).stream()
                 .filter(it -> it.type() == PlanEvent.Type.CANCELLED && it.plan().name().equals(name)).map(PlanEvent::plan)
@@ -243,7 +244,7 @@ record Retries(long keysAgeMillis) {
         return cancelled.isEmpty() ? null : repeated(revision, List.of()).cancelling(cancelled);
     }
 
-    private static Written repeated(long revision, List<Outcome.Result> results) {
-        return Written.of(new Outcome.Applied(revision, true, results, true));
+    private static CompletedWrite repeated(long revision, List<Outcome.Result> results) {
+        return CompletedWrite.of(new Outcome.Applied(revision, true, results, true));
     }
 }

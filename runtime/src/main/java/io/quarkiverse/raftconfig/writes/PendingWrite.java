@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 
 /** One write on its way through the {@link Writer}: its deadline, and how far it has come, for the audit log. */
-final class Attempt {
+final class PendingWrite {
     /** As the caller has sent it. */
     final Write asked;
     final Deadline deadline;
@@ -21,7 +21,7 @@ final class Attempt {
     /** Of the other applications. */
     volatile Verdicts verdicts = Verdicts.NOT_ASKED;
 
-    /** See {@link Written#startProblems}. */
+    /** See {@link CompletedWrite#startProblems}. */
     volatile List<Violation> startProblems = List.of();
     /** With what the rules have added. */
     volatile Write write;
@@ -31,12 +31,12 @@ final class Attempt {
      */
     volatile boolean dependsOnState;
     /** The rule that is being checked; null between rules. */
-    volatile @Nullable Rule rule;
+    volatile @Nullable WriteRule rule;
     /** The outcome of its command, with internal names; null if none was applied. */
     volatile @Nullable Outcome outcome;
 
     /** Call this on the thread of the API's caller. */
-    Attempt(Write asked, NodeCalls calls) {
+    PendingWrite(Write asked, NodeCalls calls) {
         this.asked = asked;
         this.write = asked;
         this.deadline = calls.deadline(asked.timeout());

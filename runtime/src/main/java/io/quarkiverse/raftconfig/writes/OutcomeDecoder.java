@@ -22,9 +22,9 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
-/** The reverse of {@link Encoding}: turns the outcome of a command into the result of the write that the caller meant. */
-final class Results {
-    private Results() {
+/** The reverse of {@link CommandEncoder}: turns the outcome of a command into the result of the write that the caller meant. */
+final class OutcomeDecoder {
+    private OutcomeDecoder() {
     }
 
     /**
@@ -32,7 +32,7 @@ final class Results {
      * @param before the basis of the write
      * @param after a state that has the outcome
      */
-    static Written of(Write write, Outcome outcome, Basis before, VisibleState after) {
+    static CompletedWrite of(Write write, Outcome outcome, WriteContext before, VisibleState after) {
         if (write.target() instanceof Target.EarlierRevision to && !write.is(Write.Option.PROPOSED)) {
             Outcome.RolledBack done = outcome instanceof Outcome.Applied applied
                     ? new Outcome.RolledBack(applied.revision(), write.concerned().findAny().isPresent(), applied.repeated())
@@ -43,27 +43,27 @@ final class Results {
         if (write.is(Write.Option.PROPOSED)) {
             List<Property> parts = applied.results().stream().map(Outcome.Result::property).filter(Objects::nonNull).toList();
             Proposal made = parts.isEmpty() ? after.proposalMadeAt(applied.revision()) : Proposal.in(parts).get(0);
-            return Written.of(Objects.requireNonNull(made, "a proposal in the history"), applied.repeated());
+            return CompletedWrite.of(Objects.requireNonNull(made, "a proposal in the history"), applied.repeated());
         }
         List<Outcome.Result> results = results(write, applied, before);
-        return Written.of(new Outcome.Applied(applied.revision(), applied.succeeded(), results, applied.repeated()))
+        return CompletedWrite.of(new Outcome.Applied(applied.revision(), applied.succeeded(), results, applied.repeated()))
                 .cancelling(cancelled(write, applied, before, after));
     }
 
-    static Written ofRollback(Outcome.RolledBack outcome, VisibleState after) {
+    static CompletedWrite ofRollback(Outcome.RolledBack outcome, VisibleState after) {
         Revision made = outcome.revision() < after.oldestRevision() ? null : after.findRevision(outcome.revision());
-        return Written.of(outcome, !outcome.changed() ? List.of() : made == null ? null : made.changes(),
+        return CompletedWrite.of(outcome, !outcome.changed() ? List.of() : made == null ? null : made.changes(),
                 outcome.changed() && made != null ? after.planEvents(outcome.revision()) : List.of());
     }
 
-    private static Written ofDryRun(Outcome.RolledBack outcome, Target.EarlierRevision to, Basis before) {
+    private static CompletedWrite ofDryRun(Outcome.RolledBack outcome, Target.EarlierRevision to, WriteContext before) {
         List<PropertyChange> changes = List.copyOf(before.stored().back(to.revision(), to.prefix(), before.now()));
         Revision preview = new Revision(outcome.revision(), "", before.now().wall(), null, changes);
-        return Written.of(outcome, InternalNames.without(changes), PlanEvent.in(preview, before.now().logMillis()));
+        return CompletedWrite.of(outcome, InternalNames.without(changes), PlanEvent.in(preview, before.now().logMillis()));
     }
 
     /** Those of properties only. */
-    static List<Outcome.Result> results(Write write, Outcome.Applied outcome, Basis before) {
+    static List<Outcome.Result> results(Write write, Outcome.Applied outcome, WriteContext before) {
         if (!write.schedule().isLater() || !outcome.tellsAll()) {
             return outcome.results().stream().filter(it -> !InternalNames.contain(it.name())).toList();
         }
@@ -92,7 +92,8 @@ final class Results {
     }
 
     /** A later write of a property cancels what is planned for it; a new end only replaces the earlier one. */
-    private static List<PlannedChange> cancelled(Write write, Outcome.Applied outcome, Basis before, VisibleState after) {
+    private static List<PlannedChange> cancelled(Write write, Outcome.Applied outcome, WriteContext before,
+            VisibleState after) {
         if (write.target() instanceof Target.PlanOfProperty plan) {
             return Stream.ofNullable(before.visible().planOf(plan.name())).toList();
         }

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /** Creates and withdraws the tokens of applications. No property changes, so this is not a {@link Write}, and has no rules. */
-public record Tokens(NodeCalls calls) {
+public record TokenWriter(NodeCalls calls) {
 
     /** @param text for the setting {@code follow-token}. The store does not keep it */
     public record Created(String text, Token token) {

@@ -24,33 +24,34 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
  * @param verdicts of the other applications
  * @param startProblems why applications could not start in the state that a rollback or an undo restores
  */
-public record Written(Outcome outcome, @Nullable Proposal proposal, @Nullable List<PropertyChange> rolledBack,
+public record CompletedWrite(Outcome outcome, @Nullable Proposal proposal, @Nullable List<PropertyChange> rolledBack,
         List<PlanEvent> plans, List<PlannedChange> cancelled, Verdicts verdicts, List<Violation> startProblems) {
 
-    static Written of(Outcome outcome) {
-        return new Written(outcome, null, null, List.of(), List.of(), Verdicts.NOT_ASKED, List.of());
+    static CompletedWrite of(Outcome outcome) {
+        return new CompletedWrite(outcome, null, null, List.of(), List.of(), Verdicts.NOT_ASKED, List.of());
     }
 
-    static Written of(Proposal proposal, boolean repeated) {
-        return new Written(new Outcome.Applied(proposal.revision(), true, List.of(), repeated), proposal, null, List.of(),
+    static CompletedWrite of(Proposal proposal, boolean repeated) {
+        return new CompletedWrite(new Outcome.Applied(proposal.revision(), true, List.of(), repeated), proposal, null,
+                List.of(),
                 List.of(),
                 Verdicts.NOT_ASKED, List.of());
     }
 
-    static Written of(Outcome.RolledBack outcome, @Nullable List<PropertyChange> changes, List<PlanEvent> plans) {
-        return new Written(outcome, null, changes, plans, List.of(), Verdicts.NOT_ASKED, List.of());
+    static CompletedWrite of(Outcome.RolledBack outcome, @Nullable List<PropertyChange> changes, List<PlanEvent> plans) {
+        return new CompletedWrite(outcome, null, changes, plans, List.of(), Verdicts.NOT_ASKED, List.of());
     }
 
-    Written cancelling(List<PlannedChange> ended) {
-        return new Written(outcome, proposal, rolledBack, plans, ended, verdicts, startProblems);
+    CompletedWrite cancelling(List<PlannedChange> ended) {
+        return new CompletedWrite(outcome, proposal, rolledBack, plans, ended, verdicts, startProblems);
     }
 
-    Written with(Outcome other) {
-        return new Written(other, proposal, rolledBack, plans, cancelled, verdicts, startProblems);
+    CompletedWrite with(Outcome other) {
+        return new CompletedWrite(other, proposal, rolledBack, plans, cancelled, verdicts, startProblems);
     }
 
-    Written with(Verdicts received, List<Violation> problems) {
-        return new Written(outcome, proposal, rolledBack, plans, cancelled, received, problems);
+    CompletedWrite with(Verdicts received, List<Violation> problems) {
+        return new CompletedWrite(outcome, proposal, rolledBack, plans, cancelled, received, problems);
     }
 
     /** Of the properties that it has changed, as far as they are still known. */

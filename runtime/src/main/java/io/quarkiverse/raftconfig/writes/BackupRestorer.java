@@ -21,12 +21,12 @@ import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /** Sends a backup that has passed its rules to an empty cluster, in parts. It is restored completely or not at all. */
-record Restores(NodeCalls calls, WriteValidator validator) {
+record BackupRestorer(NodeCalls calls, WriteValidator validator) {
     /**
      * @param state the current one
      * @return only the last part can fail with {@link OutcomeUnknown}: nothing is restored before it
      */
-    CompletableFuture<Written> restore(Backup backup, Attempt attempt, PublishedState state) {
+    CompletableFuture<CompletedWrite> restore(Backup backup, PendingWrite pending, PublishedState state) {
         if (!state.isFresh()) {
             throw RejectedWrite
                     .conflict(text(Outcome.NotRestored.Reason.NOT_FRESH) + ": it is at revision " + state.revision());
@@ -47,9 +47,9 @@ record Restores(NodeCalls calls, WriteValidator validator) {
         if (full != null) {
             throw new LimitExceeded(LimitExceeded.Kind.STORE_FULL, full);
         }
-        return attempt.write.is(Write.Option.DRY_RUN)
-                ? CompletableFuture.completedFuture(Written.of(new Outcome.Restored(backup.revision())))
-                : put(parts, 0, attempt);
+        return pending.write.is(Write.Option.DRY_RUN)
+                ? CompletableFuture.completedFuture(CompletedWrite.of(new Outcome.Restored(backup.revision())))
+                : put(parts, 0, pending);
     }
 
     /** So that every member can read {@code state} in a snapshot. */
@@ -67,23 +67,23 @@ record Restores(NodeCalls calls, WriteValidator validator) {
     }
 
     /** Sends the part with this number and those after it. */
-    private CompletableFuture<Written> put(List<RestorePart> parts, int number, Attempt attempt) {
+    private CompletableFuture<CompletedWrite> put(List<RestorePart> parts, int number, PendingWrite pending) {
         boolean last = number == parts.size() - 1;
-        return calls.proposing(parts.get(number), attempt.deadline, attempt::judged).exceptionally(failure -> {
+        return calls.proposing(parts.get(number), pending.deadline, pending::judged).exceptionally(failure -> {
             RuntimeException cause = NodeCalls.apiException(failure);
             throw last || !(cause instanceof OutcomeUnknown) ? cause
                     : new NoLeader(cause.getMessage() + "; nothing was restored, because not all parts were sent");
         }).thenComposeAsync(outcome -> {
             if (outcome instanceof Outcome.Restored) {
                 validator.encryption().broughtBack("the restored backup", calls.node().state());
-                return CompletableFuture.completedFuture(Written.of(outcome));
+                return CompletableFuture.completedFuture(CompletedWrite.of(outcome));
             } else if (outcome instanceof Outcome.NotRestored not) {
                 throw RejectedWrite.conflict(text(not.reason()));
             } else if (last) {
                 throw new IllegalStateException("the last part of a restore was answered with " + outcome);
             }
-            return put(parts, number + 1, attempt);
-        }, attempt.others);
+            return put(parts, number + 1, pending);
+        }, pending.others);
     }
 
     private static String text(Outcome.NotRestored.Reason reason) {

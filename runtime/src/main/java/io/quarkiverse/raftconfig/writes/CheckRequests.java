@@ -27,35 +27,37 @@ import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
-/** {@link Rule#OTHER_APPLICATIONS}: turns a write into the question that {@code cluster.ask} brings to them. */
-final class Inquiries {
+/** {@link WriteRule#OTHER_APPLICATIONS}: turns a write into the question that {@code cluster.ask} brings to them. */
+final class CheckRequests {
     private static final Pattern URL = Pattern.compile(".*\\.(url|uri|endpoint|connection-string)(\\[\\d+])?");
 
-    private Inquiries() {
+    private CheckRequests() {
     }
 
     /** @param isSecret true for the names whose values the other applications must not get */
-    static Inquiry of(Write write, Basis basis, Predicate<String> isSecret) {
+    static Inquiry of(Write write, WriteContext context, Predicate<String> isSecret) {
         long proposal = write.target() instanceof Target.OpenProposal open ? open.revision() : 0;
-        return of(topic(write, basis), proposal, write, basis, isSecret);
+        return of(topic(write, context), proposal, write, context, isSecret);
     }
 
     /** Asks whether they could start, with no exception for a return to an earlier state. */
-    static Inquiry ofStart(Write write, Basis basis, Predicate<String> isSecret) {
-        return of(Inquiry.Topic.NEXT_START, 0, write, basis, isSecret);
+    static Inquiry ofStart(Write write, WriteContext context, Predicate<String> isSecret) {
+        return of(Inquiry.Topic.NEXT_START, 0, write, context, isSecret);
     }
 
-    private static Inquiry of(Inquiry.Topic topic, long proposal, Write write, Basis basis, Predicate<String> isSecret) {
+    private static Inquiry of(Inquiry.Topic topic, long proposal, Write write, WriteContext context,
+            Predicate<String> isSecret) {
         Transaction transaction = write.transaction();
-        boolean comparesFail = comparesFail(transaction, basis);
+        boolean comparesFail = comparesFail(transaction, context);
         List<Change> changes = Stream.concat((comparesFail ? transaction.otherwise() : transaction.changes()).stream(),
                 write.internal().stream().filter(it -> Plans.isPlan(it.name()))).toList();
         List<Change> otherwise = comparesFail ? transaction.changes() : transaction.otherwise();
         // Of a plan, only the name matters.
         SortedSet<String> hidden = Stream.concat(changes.stream(), otherwise.stream()).map(Change::name)
-                .filter(name -> InternalNames.contain(name) || (isSecret.test(name) && !isCheckedUrl(name, write, basis)))
+                .filter(name -> InternalNames.contain(name) || (isSecret.test(name) && !isCheckedUrl(name, write, context)))
                 .collect(Collectors.toCollection(TreeSet::new));
-        return new Inquiry(topic, basis.stored().revision(), sent(changes, hidden, isSecret), sent(otherwise, hidden, isSecret),
+        return new Inquiry(topic, context.stored().revision(), sent(changes, hidden, isSecret),
+                sent(otherwise, hidden, isSecret),
                 hidden,
                 write.schedule().until() != null, proposal);
     }
@@ -80,26 +82,26 @@ final class Inquiries {
                         : failure));
     }
 
-    static boolean comparesFail(Transaction transaction, Basis basis) {
-        return !transaction.compares().isEmpty() && basis.preview(transaction) instanceof Outcome.Applied outcome
+    static boolean comparesFail(Transaction transaction, WriteContext context) {
+        return !transaction.compares().isEmpty() && context.preview(transaction) instanceof Outcome.Applied outcome
                 && !outcome.succeeded();
     }
 
-    /** The other applications make the checks that the {@link Policy} requires of this one. */
-    private static Inquiry.Topic topic(Write write, Basis basis) {
-        if (write.kind() == Write.Kind.ROLLBACK || Undo.restoresState(write, basis)) {
+    /** The other applications make the checks that the {@link WritePolicy} requires of this one. */
+    private static Inquiry.Topic topic(Write write, WriteContext context) {
+        if (write.kind() == Write.Kind.ROLLBACK || Undo.restoresState(write, context)) {
             return Inquiry.Topic.TYPES;
         } else if (write.origin() == Write.Origin.FOLLOWER) {
-            return Undo.goesBack(write, basis) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.NEW_VALUES;
+            return Undo.goesBack(write, context) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.NEW_VALUES;
         } else if (write.kind() == Write.Kind.CHANGE || write.kind() == Write.Kind.IMPORT) {
             return Inquiry.Topic.NEW_VALUES;
         }
-        return Policy.requires(Rule.NEXT_START, write) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.TYPES;
+        return WritePolicy.requires(WriteRule.NEXT_START, write) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.TYPES;
     }
 
     /** Whether the application gets the value of this secret without its passwords, to check the rest. */
-    private static boolean isCheckedUrl(String name, Write write, Basis basis) {
-        NameRules names = basis.encryption().names();
+    private static boolean isCheckedUrl(String name, Write write, WriteContext context) {
+        NameRules names = context.encryption().names();
         return URL.matcher(name).matches() && names.needsOpening(name) && !names.isSecret(name)
                 && !write.is(Write.Option.SECRET);
     }

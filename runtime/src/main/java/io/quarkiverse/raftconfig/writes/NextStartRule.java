@@ -15,10 +15,11 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
- * {@link Rule#NEXT_START}: rejects a write if the application on this node could start before it, but not after it. The time
+ * {@link WriteRule#NEXT_START}: rejects a write if the application on this node could start before it, but not after it. The
+ * time
  * after the planned ends counts too.
  */
-public record StartAfterWrite(ApplicationChecks values) {
+public record NextStartRule(ApplicationChecks values) {
     private static final String AFTER_ENDS = ". This concerns the time after the planned end of a temporary value: see GET /plans";
 
     boolean mayReject(Write write) {
@@ -26,9 +27,9 @@ public record StartAfterWrite(ApplicationChecks values) {
     }
 
     /** May block. */
-    void check(Write write, Basis basis) {
-        List<Violation> problems = write.kind() == Write.Kind.UNDO && Undo.restoresState(write, basis) ? List.of()
-                : problems(write, basis, true);
+    void check(Write write, WriteContext context) {
+        List<Violation> problems = write.kind() == Write.Kind.UNDO && Undo.restoresState(write, context) ? List.of()
+                : problems(write, context, true);
         if (problems.isEmpty()) {
             return;
         }
@@ -39,19 +40,19 @@ public record StartAfterWrite(ApplicationChecks values) {
     }
 
     /** Also for a write that may prevent the start. May block. */
-    List<Violation> problems(Write write, Basis basis) {
-        return problems(write, basis, false);
+    List<Violation> problems(Write write, WriteContext context) {
+        return problems(write, context, false);
     }
 
-    private List<Violation> problems(Write write, Basis basis, boolean exemptsRollback) {
+    private List<Violation> problems(Write write, WriteContext context, boolean exemptsRollback) {
         Transaction transaction = write.transaction();
-        if (!mayReject(write) || !(basis.preview(transaction) instanceof Outcome.Applied outcome)) {
+        if (!mayReject(write) || !(context.preview(transaction) instanceof Outcome.Applied outcome)) {
             return List.of();
         }
         List<Change> changes = new ArrayList<>(outcome.succeeded() ? transaction.changes() : transaction.otherwise());
         changes.addAll(write.internal());
         boolean isTemporary = write.schedule().until() != null;
-        ClearState state = basis.clear();
+        ClearState state = context.clear();
         List<Violation> problems = problems(changes, isTemporary, state);
         return exemptsRollback && !problems.isEmpty() && write.target() instanceof Target.OpenProposal proposal
                 && isProposedRollback(proposal.revision(), changes, isTemporary, state) ? List.of() : problems;

@@ -14,12 +14,14 @@ import io.quarkiverse.raftconfig.properties.state.PlannedTime;
  * @param begins {@code at} as the caller has written it, for a proposal; null if the write can't become one
  * @param ends {@code until} as {@code begins}
  */
-public record Schedule(@Nullable PlannedTime at, @Nullable PlannedTime until, @Nullable String begins, @Nullable String ends) {
+public record WriteSchedule(@Nullable PlannedTime at, @Nullable PlannedTime until, @Nullable String begins,
+        @Nullable String ends) {
 
-    public static final Schedule NOW = new Schedule(null, null, null, null);
+    public static final WriteSchedule NOW = new WriteSchedule(null, null, null, null);
 
-    public static Schedule of(@Nullable Instant at, @Nullable Instant until) {
-        return new Schedule(at == null ? null : PlannedTime.at(at), until == null ? null : PlannedTime.at(until), null, null);
+    public static WriteSchedule of(@Nullable Instant at, @Nullable Instant until) {
+        return new WriteSchedule(at == null ? null : PlannedTime.at(at), until == null ? null : PlannedTime.at(until), null,
+                null);
     }
 
     /** Whether it neither begins later nor ends. */

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /** Finds the marks of an {@link ImportSource} in one state, and decides which ones its next import leaves. */
-public final class SourceMarks {
+public final class ImportSourceMarks {
     final ImportSource source;
     final VisibleState state;
     final NameRules names;
@@ -41,7 +41,7 @@ public final class SourceMarks {
     public record Marked(String comment, List<Change> confirmed) {
     }
 
-    public SourceMarks(ImportSource source, VisibleState state, NameRules names) {
+    public ImportSourceMarks(ImportSource source, VisibleState state, NameRules names) {
         this.source = source;
         this.state = state;
         this.names = names;
@@ -75,7 +75,7 @@ public final class SourceMarks {
      * @param same the values of the file that the store has already, and that the caller may write. None is secret
      * @param kept what the import does not overwrite
      */
-    public Marked mark(List<Change> changes, List<Change> same, List<Drift> kept, @Nullable String why) {
+    public Marked mark(List<Change> changes, List<Change> same, List<ImportDrift> kept, @Nullable String why) {
         // A write would cancel the plan.
         Set<String> planned = state.plans().stream().map(PlannedChange::name).collect(Collectors.toSet());
         List<Change> possible = same.stream().filter(it -> !planned.contains(it.name())).toList();
@@ -83,7 +83,7 @@ public final class SourceMarks {
         List<Change> all = Stream.concat(changes.stream(), confirmed.stream()).toList();
         long count = markedIn(now).count() - all.stream().filter(it -> isMarked(stored(it))).count()
                 + all.stream().filter(it -> it.value() != null && !InternalNames.contain(it.name())).count()
-                + kept.stream().filter(Drift::isAbsent).count();
+                + kept.stream().filter(ImportDrift::isAbsent).count();
 
         // The count must outlast the history, and the removal of the properties that this import adds.
         if (last != null && count != last.count() && all.stream().noneMatch(it -> it.value() != null && stored(it) != null)) {

@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 
 /** A line for each write, whoever makes it. */
-class AuditTest {
+class AuditLogTest {
     private static final Logger LOGGER = Logger.getLogger("io.quarkiverse.raftconfig.audit");
 
     private final Formatter message = new PatternFormatter("%m");

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param author null if the kind is {@link Kind#UNKNOWN}
  */
-public record Drift(String name, Kind kind, @Nullable Author author) {
+public record ImportDrift(String name, Kind kind, @Nullable Author author) {
 
     public enum Kind {
         WRITTEN,

@@ -6,7 +6,7 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /** What an administrator can leave out in an emergency, with a reason. */
-enum Exemption {
+enum AdminExemption {
     FROM_TRIAL("without a trial", "trial=none", "why the value can't be tried first"),
     FROM_APPROVAL("without approval", "approval=none", "why nobody can approve the change first");
 
@@ -16,7 +16,7 @@ enum Exemption {
     /** What the reason must say. */
     private final String why;
 
-    Exemption(String without, String parameter, String why) {
+    AdminExemption(String without, String parameter, String why) {
         this.without = without;
         this.parameter = parameter;
         this.why = why;
