@@ -34,7 +34,7 @@ public final class AuditLog {
      * route of a restore logs it as an operation of an administrator.
      */
     static Uni<CompletedWrite> of(PendingWrite pending, Uni<CompletedWrite> call) {
-        return pending.asked.is(Write.Option.DRY_RUN) || pending.asked.kind() == Write.Kind.RESTORE ? call
+        return pending.asked.is(Write.Option.DRY_RUN) || pending.asked.kind() instanceof RestoreWrite ? call
                 : call.onItem().invoke(() -> made(pending.write, pending.outcome))
                         .onFailure().invoke(failure -> failed(pending, failure));
     }
@@ -47,7 +47,7 @@ public final class AuditLog {
         } else if (outcome instanceof Outcome.Applied applied && !applied.repeated()) {
             List<Outcome.Result> changes = applied.results().stream().filter(it -> it.property() != null || it.existed())
                     .toList();
-            if (write.kind() == Write.Kind.RETIRE && !write.is(Write.Option.PROPOSED)) {
+            if (write.kind() instanceof RetirementWrite && !write.is(Write.Option.PROPOSED)) {
                 AUDIT.wrote(who(write.transaction().by()), what(write), applied.revision());
             } else if (!changes.isEmpty()) {
                 AUDIT.wrote(who(write.transaction().by()),
@@ -99,16 +99,11 @@ public final class AuditLog {
     }
 
     private static String what(Write write) {
-        if (write.target() instanceof Target.WholeApplication application) {
-            return "retire the application " + application.name();
-        } else if (write.target() instanceof Target.EarlierRevision to) {
-            return "roll back " + (to.prefix().isEmpty() ? "all properties" : PropertyName.printable(to.prefix()) + "*")
-                    + " to revision " + to.revision();
-        }
+        return write.kind().describe(write);
+    }
+
+    static String describeChanges(Write write) {
         List<Change> changes = Stream.concat(write.changes(), write.internal().stream()).distinct().toList();
-        if (changes.isEmpty() && write.target() instanceof Target.OpenProposal open) {
-            return (write.kind() == Write.Kind.APPROVAL ? "approve proposal " : "end proposal ") + open.revision();
-        }
         return PropertyName.shortened(changes, it -> what(it.name(), it.value() == null));
     }
 

@@ -19,14 +19,22 @@ import io.quarkiverse.raftconfig.properties.state.RestorePart;
 import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
 import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Sends a backup that has passed its rules to an empty cluster, in parts. It is restored completely or not at all. */
 record BackupRestorer(NodeCalls calls, WriteValidator validator) {
+    /** Ends a {@link RestoreWrite}, which is too large for one command. */
+    CompletableFuture<CompletedWrite> restoreInParts(PendingWrite pending, WriteContext context,
+            Pipeline<CompletedWrite> next) {
+        return pending.write.kind() instanceof RestoreWrite restore ? restore(restore.backup(), pending, context.stored())
+                : next.run(pending, context);
+    }
+
     /**
      * @param state the current one
      * @return only the last part can fail with {@link OutcomeUnknown}: nothing is restored before it
      */
-    CompletableFuture<CompletedWrite> restore(Backup backup, PendingWrite pending, PublishedState state) {
+    private CompletableFuture<CompletedWrite> restore(Backup backup, PendingWrite pending, PublishedState state) {
         if (!state.isFresh()) {
             throw RejectedWrite
                     .conflict(text(Outcome.NotRestored.Reason.NOT_FRESH) + ": it is at revision " + state.revision());

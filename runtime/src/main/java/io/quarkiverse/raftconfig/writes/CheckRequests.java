@@ -36,8 +36,7 @@ final class CheckRequests {
 
     /** @param isSecret true for the names whose values the other applications must not get */
     static Inquiry of(Write write, WriteContext context, Predicate<String> isSecret) {
-        long proposal = write.target() instanceof Target.OpenProposal open ? open.revision() : 0;
-        return of(topic(write, context), proposal, write, context, isSecret);
+        return of(topic(write, context), ApprovalWrite.proposalOf(write), write, context, isSecret);
     }
 
     /** Asks whether they could start, with no exception for a return to an earlier state. */
@@ -89,14 +88,14 @@ final class CheckRequests {
 
     /** The other applications make the checks that the {@link WritePolicy} requires of this one. */
     private static Inquiry.Topic topic(Write write, WriteContext context) {
-        if (write.kind() == Write.Kind.ROLLBACK || Undo.restoresState(write, context)) {
+        if (write.kind() instanceof RollbackWrite || UndoWrite.restoresState(write, context)) {
             return Inquiry.Topic.TYPES;
         } else if (write.origin() == Write.Origin.FOLLOWER) {
-            return Undo.goesBack(write, context) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.NEW_VALUES;
-        } else if (write.kind() == Write.Kind.CHANGE || write.kind() == Write.Kind.IMPORT) {
+            return UndoWrite.isUndoOrRollback(write, context) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.NEW_VALUES;
+        } else if (write.kind() instanceof ChangeWrite || write.kind() instanceof ImportWrite) {
             return Inquiry.Topic.NEW_VALUES;
         }
-        return WritePolicy.requires(WriteRule.NEXT_START, write) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.TYPES;
+        return write.requires(WriteRule.NEXT_START) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.TYPES;
     }
 
     /** Whether the application gets the value of this secret without its passwords, to check the rest. */

@@ -37,8 +37,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * Checks the writes of followers on a member. A follower is another application, which may be faulty or compromised: it
- * writes only below the allowed prefixes, and no secrets, because it may lack the key that protects them. Then the
- * {@link Writer} checks the write as that of a client.
+ * writes only below the allowed prefixes, and no secrets, because it may lack the key that protects them. Then
+ * {@link FollowerWriteRecheck} checks the rules of a write.
  * <p>
  * An idempotency key stays as it is: the retry of a write may take another way to the members, and must be recognized.
  *
@@ -67,7 +67,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
                     : named;
             Write write = permitted(named, Duration.ofMillis(timeoutMillis))
                     .with(Write.Option.DRY_RUN, purpose == Purpose.DRY_RUN);
-            return writer.get().check(write, (StampedCommand) accepted, purpose == Purpose.COPY)
+            return writer.get().recheck().check(write, (StampedCommand) accepted, purpose == Purpose.COPY)
                     .thenApply(verdicts -> new Accepted(accepted, verdicts));
         }).exceptionally(failure -> {
             throw forFollower(RequestFailedException.unwrapped(failure));
@@ -105,22 +105,22 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
             Set<String> now = transaction.changes().stream().map(Change::name).collect(Collectors.toSet());
             List<Change> meant = transaction.changes().stream()
                     .map(it -> now.contains(Plans.nameOf(it.name())) ? it : Plans.beginningNow(it)).toList();
-            return Write.decoded(Write.Origin.FOLLOWER, Write.Kind.CHANGE,
+            return Write.decoded(Write.Origin.FOLLOWER, ChangeWrite.KIND,
                     transaction.with(meant, transaction.otherwise()),
                     timeout);
         } else if (command instanceof Rollback rollback) {
-            var to = new Target.EarlierRevision(rollback.toRevision(), rollback.prefix());
-            require(to.prefix());
+            RollbackWrite kind = new RollbackWrite(rollback.toRevision(), rollback.prefix());
+            require(rollback.prefix());
             PublishedState now = state.get();
-            if (to.revision() <= now.revision()) {
-                now.diff(now.revision(), to.revision(), to.prefix()).forEach(it -> require(it.name()));
-                if (CommandEncoder.needsTransaction(to, now)) {
+            if (rollback.toRevision() <= now.revision()) {
+                now.diff(now.revision(), rollback.toRevision(), rollback.prefix()).forEach(it -> require(it.name()));
+                if (kind.needsTransaction(now)) {
                     throw refused("the rollback concerns proposals or planned secrets. Send it to a member");
                 }
             }
             // The follower has just made a linearizable read for it.
-            return Write.of(Write.Origin.FOLLOWER, Write.Kind.ROLLBACK,
-                    new Transaction(rollback.by(), rollback.comment(), null, List.of()), timeout).about(to)
+            return Write.of(Write.Origin.FOLLOWER, kind,
+                    new Transaction(rollback.by(), rollback.comment(), null, List.of()), timeout)
                     .with(Write.Option.AFTER_READ);
         }
         throw refused("followers can't send this kind of write");

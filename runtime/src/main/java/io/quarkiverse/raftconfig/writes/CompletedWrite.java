@@ -42,6 +42,11 @@ public record CompletedWrite(Outcome outcome, @Nullable Proposal proposal, @Null
         return new CompletedWrite(outcome, null, changes, plans, List.of(), Verdicts.NOT_ASKED, List.of());
     }
 
+    /** For a retry whose first results were found in the history. */
+    static CompletedWrite repeated(long revision, List<Outcome.Result> results) {
+        return of(new Outcome.Applied(revision, true, results, true));
+    }
+
     CompletedWrite cancelling(List<PlannedChange> ended) {
         return new CompletedWrite(outcome, proposal, rolledBack, plans, ended, verdicts, startProblems);
     }

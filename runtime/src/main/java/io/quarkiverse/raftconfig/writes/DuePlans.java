@@ -160,20 +160,20 @@ public final class DuePlans {
     }
 
     private void write(NextPlanStep due) {
-        Write.Kind kind = due.kind() == null ? Write.Kind.UPKEEP
-                : due.kind() == PlannedChange.Kind.BEGIN ? Write.Kind.BEGIN : Write.Kind.END;
+        boolean begins = due.kind() == PlannedChange.Kind.BEGIN;
+        WriteKind kind = begins ? BeginPlanWrite.KIND : EndPlanWrite.KIND;
         writer.get().write(Write.decoded(Write.Origin.LEADER, kind, due.transaction(), TIMEOUT)).subscribe().with(done -> {
             if (due.droppedBecause() != null) {
                 RaftConfigLog.LOG.planDropped(String.join(", ", due.names()), due.droppedBecause());
             }
-            completed();
+            written();
         }, failure -> {
-            if (kind == Write.Kind.BEGIN && isNotAllowed(failure)) {
+            if (begins && isNotAllowed(failure)) {
                 // The message has the rule, but not the value.
                 write(due.dropped(String.valueOf(failure.getMessage())));
             } else if (failure instanceof RevisionMismatch
                     && due.transaction().expectedRevision() == Transaction.ANY_REVISION) {
-                completed();
+                written();
             } else {
                 postpone(due.transaction());
             }
@@ -188,10 +188,10 @@ public final class DuePlans {
 
     private synchronized void postpone(Transaction due) {
         due.changes().stream().map(Transaction.Change::name).filter(Plans::isPlan).forEach(postponed::add);
-        completed();
+        written();
     }
 
-    private synchronized void completed() {
+    private synchronized void written() {
         writing = false;
         changed();
     }

@@ -28,7 +28,7 @@ public record NextStartRule(ApplicationChecks values) {
 
     /** May block. */
     void check(Write write, WriteContext context) {
-        List<Violation> problems = write.kind() == Write.Kind.UNDO && Undo.restoresState(write, context) ? List.of()
+        List<Violation> problems = write.kind() instanceof UndoWrite && UndoWrite.restoresState(write, context) ? List.of()
                 : problems(write, context, true);
         if (problems.isEmpty()) {
             return;
@@ -54,8 +54,8 @@ public record NextStartRule(ApplicationChecks values) {
         boolean isTemporary = write.schedule().until() != null;
         ClearState state = context.clear();
         List<Violation> problems = problems(changes, isTemporary, state);
-        return exemptsRollback && !problems.isEmpty() && write.target() instanceof Target.OpenProposal proposal
-                && isProposedRollback(proposal.revision(), changes, isTemporary, state) ? List.of() : problems;
+        return exemptsRollback && !problems.isEmpty() && write.kind() instanceof ApprovalWrite
+                && isProposedRollback(ApprovalWrite.proposalOf(write), changes, isTemporary, state) ? List.of() : problems;
     }
 
     /** A proposal does not store its kind. If it broke this rule when it was made, it is a rollback: others were rejected. */

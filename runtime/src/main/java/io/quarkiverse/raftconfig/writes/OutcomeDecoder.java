@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.writes;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,9 +11,9 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -29,41 +30,43 @@ final class OutcomeDecoder {
 
     /**
      * @param outcome the state has accepted the command, or would accept it
-     * @param before the basis of the write
+     * @param before the state against which the write was checked
      * @param after a state that has the outcome
      */
-    static CompletedWrite of(Write write, Outcome outcome, WriteContext before, VisibleState after) {
-        if (write.target() instanceof Target.EarlierRevision to && !write.is(Write.Option.PROPOSED)) {
-            Outcome.RolledBack done = outcome instanceof Outcome.Applied applied
-                    ? new Outcome.RolledBack(applied.revision(), write.concerned().findAny().isPresent(), applied.repeated())
-                    : (Outcome.RolledBack) outcome;
-            return write.is(Write.Option.DRY_RUN) ? ofDryRun(done, to, before) : ofRollback(done, after);
-        }
-        Outcome.Applied applied = (Outcome.Applied) outcome;
-        if (write.is(Write.Option.PROPOSED)) {
-            List<Property> parts = applied.results().stream().map(Outcome.Result::property).filter(Objects::nonNull).toList();
-            Proposal made = parts.isEmpty() ? after.proposalMadeAt(applied.revision()) : Proposal.in(parts).get(0);
-            return CompletedWrite.of(Objects.requireNonNull(made, "a proposal in the history"), applied.repeated());
-        }
-        List<Outcome.Result> results = results(write, applied, before);
-        return CompletedWrite.of(new Outcome.Applied(applied.revision(), applied.succeeded(), results, applied.repeated()))
-                .cancelling(cancelled(write, applied, before, after));
+    static CompletedWrite decode(Write write, Outcome outcome, WriteContext before, VisibleState after) {
+        return write.is(Write.Option.PROPOSED) ? ofProposal((Outcome.Applied) outcome, after)
+                : write.kind().result(write, outcome, before, after);
     }
 
-    static CompletedWrite ofRollback(Outcome.RolledBack outcome, VisibleState after) {
-        Revision made = outcome.revision() < after.oldestRevision() ? null : after.findRevision(outcome.revision());
-        return CompletedWrite.of(outcome, !outcome.changed() ? List.of() : made == null ? null : made.changes(),
-                outcome.changed() && made != null ? after.planEvents(outcome.revision()) : List.of());
+    private static CompletedWrite ofProposal(Outcome.Applied applied, VisibleState after) {
+        List<Property> parts = applied.results().stream().map(Outcome.Result::property).filter(Objects::nonNull).toList();
+        Proposal made = parts.isEmpty() ? after.proposalMadeAt(applied.revision()) : Proposal.in(parts).get(0);
+        return CompletedWrite.of(Objects.requireNonNull(made, "a proposal in the history"), applied.repeated());
     }
 
-    private static CompletedWrite ofDryRun(Outcome.RolledBack outcome, Target.EarlierRevision to, WriteContext before) {
-        List<PropertyChange> changes = List.copyOf(before.stored().back(to.revision(), to.prefix(), before.now()));
-        Revision preview = new Revision(outcome.revision(), "", before.now().wall(), null, changes);
-        return CompletedWrite.of(outcome, InternalNames.without(changes), PlanEvent.in(preview, before.now().logMillis()));
+    static CompletedWrite ofTransaction(Write write, Outcome.Applied applied, WriteContext before) {
+        return CompletedWrite.of(new Outcome.Applied(applied.revision(), applied.succeeded(), results(write, applied, before),
+                applied.repeated()));
+    }
+
+    /** By name, what {@code revision} has written, or planned to begin. */
+    static Map<String, Outcome.Result> resultsInHistory(long revision, VisibleState state) {
+        Revision made = Objects.requireNonNull(state.findRevision(revision));
+        Map<String, Outcome.Result> results = new LinkedHashMap<>();
+        made.changes().forEach(it -> results.put(it.name(), new Outcome.Result(it.name(), it.after(), it.before() != null)));
+        for (PlanEvent event : state.planEvents(revision)) {
+            PlannedChange plan = event.plan();
+            if (event.type() == PlanEvent.Type.PLANNED && plan.kind() == PlannedChange.Kind.BEGIN) {
+                results.putIfAbsent(plan.name(),
+                        planned(new Change(plan.name(), plan.value(), Expectation.none()),
+                                made, state.at(revision).get(plan.name()).orElse(null)));
+            }
+        }
+        return results;
     }
 
     /** Those of properties only. */
-    static List<Outcome.Result> results(Write write, Outcome.Applied outcome, WriteContext before) {
+    private static List<Outcome.Result> results(Write write, Outcome.Applied outcome, WriteContext before) {
         if (!write.schedule().isLater() || !outcome.tellsAll()) {
             return outcome.results().stream().filter(it -> !InternalNames.contain(it.name())).toList();
         }
@@ -84,7 +87,7 @@ final class OutcomeDecoder {
      * @param plan the revision that has planned {@code change}
      * @param now the property before the plan is made
      */
-    static Outcome.Result planned(Change change, Revision plan, @Nullable Property now) {
+    private static Outcome.Result planned(Change change, Revision plan, @Nullable Property now) {
         Property planned = change.value() == null ? null
                 : new Property(change.name(), change.value(), plan.revision(), now == null ? 0 : now.createdRevision(),
                         now == null ? 0 : now.version(), plan.by(), plan.at(), plan.comment());
@@ -92,17 +95,14 @@ final class OutcomeDecoder {
     }
 
     /** A later write of a property cancels what is planned for it; a new end only replaces the earlier one. */
-    private static List<PlannedChange> cancelled(Write write, Outcome.Applied outcome, WriteContext before,
+    static List<PlannedChange> cancelledPlans(Write write, Outcome.Applied outcome, WriteContext before,
             VisibleState after) {
-        if (write.target() instanceof Target.PlanOfProperty plan) {
-            return Stream.ofNullable(before.visible().planOf(plan.name())).toList();
-        }
         Set<String> changed = outcome.results().stream().filter(it -> it.property() != null || it.existed())
                 .map(it -> Plans.nameOf(it.name())).collect(Collectors.toSet());
         if (outcome.repeated() || changed.isEmpty()) {
             return List.of();
         }
-        // The basis may lag behind, and the history lacks plans of lower feature levels, which the leader removes later.
+        // The earlier state may lag behind, and the history lacks plans of lower feature levels, which the leader removes later.
         Stream<PlanEvent> events = write.is(Write.Option.DRY_RUN) || outcome.revision() < after.oldestRevision()
                 ? Stream.empty()
                 : after.planEvents(outcome.revision()).stream().filter(it -> it.type() == PlanEvent.Type.CANCELLED);

@@ -15,7 +15,8 @@ import io.quarkiverse.raftconfig.properties.state.Outcome;
 final class PendingWrite {
     /** As the caller has sent it. */
     final Write asked;
-    final Deadline deadline;
+    /** A trial moves it. */
+    volatile Deadline deadline;
     /** Threads that may block. */
     final Executor others;
     /** Of the other applications. */
@@ -26,8 +27,8 @@ final class PendingWrite {
     /** With what the rules have added. */
     volatile Write write;
     /**
-     * False if {@link RuleChecks#needCurrentState} has found that no stored value matters. Then the next start is checked
-     * already.
+     * False if no stored value matters for the write. Then it can't prevent the next start, so {@link WriteRule#NEXT_START} is
+     * skipped.
      */
     volatile boolean dependsOnState;
     /** The rule that is being checked; null between rules. */

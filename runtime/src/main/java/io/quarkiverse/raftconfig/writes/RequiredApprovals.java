@@ -16,7 +16,7 @@ record RequiredApprovals(NameRules names) {
     /** The same write, to be proposed if it must be. If an administrator leaves out the approval, the comment says so. */
     Write checked(Write write) {
         // To cancel an end makes the present value permanent. To cancel a begin changes nothing.
-        boolean cancelsBegin = write.kind() == Write.Kind.CANCEL
+        boolean cancelsBegin = write.kind() instanceof CancelPlanWrite
                 && write.internal().stream().noneMatch(it -> Plans.isEnd(it.name()));
         if (!names.haveApprovals() || cancelsBegin) {
             return write;

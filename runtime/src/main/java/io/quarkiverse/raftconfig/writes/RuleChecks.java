@@ -83,7 +83,7 @@ final class RuleChecks {
 
     /** Whether the rules of {@code write} need the current state: this node may lag behind. */
     boolean needCurrentState(Write write) {
-        return WritePolicy.of(write.kind(), write.origin()).stream().anyMatch(rule -> switch (rule) {
+        return write.rules().stream().anyMatch(rule -> switch (rule) {
             case CONDITIONS -> write.transaction().changes().stream().anyMatch(it -> isGuard(it, write));
             case PLANNABLE -> !write.schedule().isNow();
             case NEXT_START -> nextStart.mayReject(write);
@@ -133,9 +133,10 @@ final class RuleChecks {
     }
 
     private static RuntimeException tooLate(Write write, String field, String message) {
-        if (write.target() instanceof Target.OpenProposal proposal) {
-            return RejectedWrite.conflict("It is too late for proposal " + proposal.revision() + ": " + field + " " + message
-                    + ". Propose the change again");
+        if (write.kind() instanceof ApprovalWrite) {
+            return RejectedWrite
+                    .conflict("It is too late for proposal " + ApprovalWrite.proposalOf(write) + ": " + field + " " + message
+                            + ". Propose the change again");
         }
         return write.origin() == Write.Origin.HTTP ? RejectedWrite.invalid(field, message)
                 : WriteErrors.refused(field, message);
@@ -148,7 +149,7 @@ final class RuleChecks {
     private Write guarded(Write write, WriteContext context) {
         if (!write.is(Write.Option.UNCONDITIONAL)) {
             return write;
-        } else if (write.kind() == Write.Kind.IMPORT) {
+        } else if (write.kind() instanceof ImportWrite) {
             throw new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, "An import must name the revision that the file is "
                     + "based on: send the ETag of the export or of GET /properties as If-Match");
         }
@@ -158,7 +159,7 @@ final class RuleChecks {
         Change secret = write.concerned().filter(putsSecret).findFirst().orElse(null);
         if (secret == null) {
             return write;
-        } else if (write.kind() == Write.Kind.ROLLBACK) {
+        } else if (write.kind() instanceof RollbackWrite) {
             throw new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, secret.name() + " is secret. To restore its value, send "
                     + "the ETag of GET /properties as If-Match, or If-Match: *");
         }
@@ -179,7 +180,7 @@ final class RuleChecks {
 
     /** Whether {@link WriteRule#IF_MATCH} has added the expectation of {@code change}. */
     private static boolean isGuard(Change change, Write write) {
-        return write.is(Write.Option.UNCONDITIONAL) && write.target() == null
+        return write.is(Write.Option.UNCONDITIONAL) && write.kind().listsChanges()
                 && change.expectation() instanceof Expectation.Absent;
     }
 
@@ -205,7 +206,7 @@ final class RuleChecks {
                             + "or end it with DELETE /proposals/{revision}"))
                     .toList());
         }
-        if (write.kind() != Write.Kind.IMPORT) {
+        if (!(write.kind() instanceof ImportWrite)) {
             WriteErrors.refuse(names.stream().map(it -> new Violation(PropertyName.printable(it),
                     "is reserved for planned changes and proposals. Write "
                             + PropertyName.printable(InternalNames.propertyOf(it))
@@ -217,7 +218,7 @@ final class RuleChecks {
     /** The state checks them again, and those of all other writes, when it applies the write. */
     private static void checkConditions(Write write, WriteContext context) {
         Transaction transaction = write.transaction();
-        if (write.kind() == Write.Kind.IMPORT) {
+        if (write.kind() instanceof ImportWrite) {
             boolean isSentInVain = transaction.idempotencyKey() == null || transaction.changes().isEmpty();
             long expected = transaction.expectedRevision();
             if (isSentInVain && expected != Transaction.ANY_REVISION && expected != context.stored().revision()) {

@@ -46,8 +46,8 @@ record SecretReaders(Node node, WriteValidator validator) {
         WriteErrors.refuse(names.isEmpty() ? List.of() : withheld(names, context, verdicts));
         WriteErrors.refuse(write.changes().filter(it -> it.value() == null).map(Change::name)
                 .flatMap(name -> Stream.ofNullable(revealedBy(name, context, verdicts))).toList());
-        if (!names.isEmpty() && write.target() instanceof Target.EarlierRevision earlier) {
-            WriteErrors.refuse(keysAt(earlier, context).entrySet().stream()
+        if (!names.isEmpty() && write.kind() instanceof RollbackWrite rollback) {
+            WriteErrors.refuse(keysAt(rollback, context).entrySet().stream()
                     .flatMap(it -> withoutKey(it.getKey(), it.getValue(), verdicts).stream()).toList());
         } else if (!names.isEmpty()) {
             ValueKey key = validator.encryption().choose(context.stored()).key();
@@ -100,9 +100,9 @@ record SecretReaders(Node node, WriteValidator validator) {
     }
 
     /** A rollback brings values back as they were stored. Returns their names by the id of their key. */
-    private static SortedMap<Integer, SortedSet<String>> keysAt(Target.EarlierRevision earlier, WriteContext context) {
+    private static SortedMap<Integer, SortedSet<String>> keysAt(RollbackWrite rollback, WriteContext context) {
         SortedMap<Integer, SortedSet<String>> names = new TreeMap<>();
-        for (PropertyChange change : context.stored().back(earlier.revision(), earlier.prefix(), context.now())) {
+        for (PropertyChange change : rollback.storedChanges(context)) {
             EncryptedValue value = change.after() == null ? null : EncryptedValue.parse(change.after().value());
             if (value != null && !Proposal.isStored(change.name())) {
                 names.computeIfAbsent(value.keyId(), id -> new TreeSet<>()).add(InternalNames.propertyOf(change.name()));

@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Keeps the secrets of a write from others: encrypts them for the leader, and leaves them out of checks. Thread-safe. */
 final class SecretWrites {
@@ -105,7 +106,12 @@ final class SecretWrites {
     }
 
     /** The result of a dry run or a plan has the caller's own values. Over HTTP, those of secrets are not shown again. */
-    static CompletedWrite masked(CompletedWrite completed, Write write, WriteContext context) {
+    static CompletableFuture<CompletedWrite> maskResult(PendingWrite pending, WriteContext context,
+            Pipeline<CompletedWrite> next) {
+        return next.run(pending, context).thenApply(completed -> masked(completed, pending.write, context));
+    }
+
+    private static CompletedWrite masked(CompletedWrite completed, Write write, WriteContext context) {
         if (write.origin() != Write.Origin.HTTP || !(completed.outcome() instanceof Outcome.Applied applied)
                 || applied.results().isEmpty()) {
             return completed;

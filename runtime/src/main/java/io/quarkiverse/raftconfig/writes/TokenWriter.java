@@ -18,7 +18,10 @@ import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
-/** Creates and withdraws the tokens of applications. No property changes, so this is not a {@link Write}, and has no rules. */
+/**
+ * Creates and withdraws the tokens of applications. No property changes, so this is not a {@link Write}. The caller checks the
+ * {@link TokenRules} first.
+ */
 public record TokenWriter(NodeCalls calls) {
 
     /** @param text for the setting {@code follow-token}. The store does not keep it */

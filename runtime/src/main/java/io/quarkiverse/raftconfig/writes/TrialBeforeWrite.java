@@ -110,7 +110,7 @@ public final class TrialBeforeWrite {
     CompletableFuture<CompletedWrite> before(Node node, Transaction transaction, PendingWrite pending, long revision,
             Supplier<CompletableFuture<CompletedWrite>> write) {
         List<String> names = transaction.changes().stream().map(Change::name).toList();
-        long proposal = pending.write.target() instanceof Target.OpenProposal open ? open.revision() : 0;
+        long proposal = ApprovalWrite.proposalOf(pending.write);
         Frame.About about = new Frame.About(names, transaction.by(), node.status().identity().nodeId().value(),
                 duration.toMillis(), proposal, "");
         ConductedTrial trial = begin(node,

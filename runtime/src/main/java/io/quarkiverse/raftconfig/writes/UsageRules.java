@@ -28,9 +28,9 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
     void checkKnown() {
         // A follower checks its own names itself, and a new build may write them before it is announced.
         boolean isExempt = write.origin() == Write.Origin.FOLLOWER
-                && (!verdicts.areComplete() || Undo.goesBack(write, context));
+                && (!verdicts.areComplete() || UndoWrite.isUndoOrRollback(write, context));
         if (!isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
-            refuse(write.kind() == Write.Kind.IMPORT ? withoutSameValues() : write.changes(), name -> {
+            refuse(write.kind() instanceof ImportWrite ? withoutSameValues() : write.changes(), name -> {
                 String unknown = verdicts.byBuild() == null ? null : whyUnknown(name);
                 return unknown == null ? whyUnconfirmed(name) : unknown;
             });
@@ -109,7 +109,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
     }
 
     boolean rejectsUnchecked() {
-        return WritePolicy.requires(WriteRule.CHECKED, write) && !write.is(Write.Option.ACCEPTS_UNCHECKED)
+        return write.requires(WriteRule.CHECKED) && !write.is(Write.Option.ACCEPTS_UNCHECKED)
                 && (write.is(Write.Option.REJECTS_UNCHECKED) || validator.limits().rejectsUnchecked());
     }
 
@@ -153,7 +153,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
 
     /** The changes that instances try. The others are written with them. */
     List<Change> tried() {
-        boolean mayBeOfFile = write.kind() == Write.Kind.IMPORT || write.kind() == Write.Kind.APPROVAL;
+        boolean mayBeOfFile = write.kind() instanceof ImportWrite || write.kind() instanceof ApprovalWrite;
         // An import may have plans. There is nothing to try in them.
         return (mayBeOfFile ? withoutSameValues() : write.transaction().changes().stream())
                 .filter(it -> !InternalNames.contain(it.name()) && !needsRestart(it.name())).toList();

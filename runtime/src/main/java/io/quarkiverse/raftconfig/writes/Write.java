@@ -9,21 +9,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
-import io.quarkiverse.raftconfig.properties.state.Plans;
-import io.quarkiverse.raftconfig.properties.state.Token;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * One write, as its caller means it: with the names of its properties, and with secrets in clear text.
  *
- * @param transaction the author, comment, idempotency key, conditions and changes
- * @param target from which the changes are computed; null if the caller has listed them
+ * @param transaction the author, comment, idempotency key and conditions, and the changes unless the kind computes them
  * @param internal changes of plans and proposals that are stored already, by their internal names
  * @param trial of the new values; null for none. It can be used once
  * @param timeout without the time of the trial
  */
-public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable Target target, List<Change> internal,
+public record Write(Origin origin, WriteKind kind, Transaction transaction, List<Change> internal,
         WriteSchedule schedule, @Nullable TrialBeforeWrite trial, WriteRights rights, ImportLimits importLimits,
         Set<Option> options,
         Duration timeout) {
@@ -37,28 +34,6 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         FOLLOWER,
         /** This node leads, and a plan is due. */
         LEADER
-    }
-
-    public enum Kind {
-        /** Puts or removes properties, now or later. */
-        CHANGE,
-        /** A change that restores what the last revision of its properties has changed. {@link Undo} recognizes it. */
-        UNDO,
-        IMPORT,
-        ROLLBACK,
-        RESTORE,
-        /** Makes the changes of a proposal. */
-        APPROVAL,
-        /** Cancels a plan. */
-        CANCEL,
-        /** Removes an application: its properties, plans, proposals and tokens. */
-        RETIRE,
-        /** Makes a change that was planned for now. */
-        BEGIN,
-        /** Ends a temporary value. */
-        END,
-        /** Changes no property: rejects or withdraws a proposal, drops a plan or shortens its duration. */
-        UPKEEP
     }
 
     public enum Option {
@@ -87,40 +62,34 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
     }
 
     /** Now and for good, without a trial, by a caller with all rights. */
-    public static Write of(Origin origin, Kind kind, Transaction transaction, Duration timeout) {
-        return new Write(origin, kind, transaction, null, List.of(), WriteSchedule.NOW, null, WriteRights.ALL,
+    public static Write of(Origin origin, WriteKind kind, Transaction transaction, Duration timeout) {
+        return new Write(origin, kind, transaction, List.of(), WriteSchedule.NOW, null, WriteRights.ALL,
                 ImportLimits.NONE, Set.of(),
                 timeout);
     }
 
     /** For a transaction that is encoded already: its internal names are set apart from those of properties. */
-    static Write decoded(Origin origin, Kind kind, Transaction encoded, Duration timeout) {
+    static Write decoded(Origin origin, WriteKind kind, Transaction encoded, Duration timeout) {
         return of(origin, kind, encoded, timeout).changing(encoded.changes());
     }
 
-    /** @param newTarget from which the changes are computed; the transaction has none */
-    public Write about(Target newTarget) {
-        return new Write(origin, kind, transaction, newTarget, internal, schedule, trial, rights, importLimits, options,
-                timeout);
-    }
-
     public Write scheduled(WriteSchedule newSchedule) {
-        return new Write(origin, kind, transaction, target, internal, newSchedule, trial, rights, importLimits, options,
+        return new Write(origin, kind, transaction, internal, newSchedule, trial, rights, importLimits, options,
                 timeout);
     }
 
     public Write tried(@Nullable TrialBeforeWrite newTrial) {
-        return new Write(origin, kind, transaction, target, internal, schedule, newTrial, rights, importLimits, options,
+        return new Write(origin, kind, transaction, internal, schedule, newTrial, rights, importLimits, options,
                 timeout);
     }
 
     public Write limitedTo(WriteRights newRights) {
-        return new Write(origin, kind, transaction, target, internal, schedule, trial, newRights, importLimits, options,
+        return new Write(origin, kind, transaction, internal, schedule, trial, newRights, importLimits, options,
                 timeout);
     }
 
     public Write withImportLimits(ImportLimits newLimits) {
-        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, newLimits, options, timeout);
+        return new Write(origin, kind, transaction, internal, schedule, trial, rights, newLimits, options, timeout);
     }
 
     public Write with(Option option) {
@@ -136,23 +105,23 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         Set<Option> more = EnumSet.noneOf(Option.class);
         more.addAll(options);
         more.addAll(added);
-        return new Write(origin, kind, transaction, target, internal, schedule, trial, rights, importLimits, more, timeout);
+        return new Write(origin, kind, transaction, internal, schedule, trial, rights, importLimits, more, timeout);
     }
 
     Write with(Transaction newTransaction) {
-        return new Write(origin, kind, newTransaction, target, internal, schedule, trial, rights, importLimits, options,
+        return new Write(origin, kind, newTransaction, internal, schedule, trial, rights, importLimits, options,
                 timeout);
     }
 
-    Write as(Kind newKind) {
-        return new Write(origin, newKind, transaction, target, internal, schedule, trial, rights, importLimits, options,
+    Write as(WriteKind newKind) {
+        return new Write(origin, newKind, transaction, internal, schedule, trial, rights, importLimits, options,
                 timeout);
     }
 
     /** @param all may have internal names */
     Write changing(List<Change> all) {
         List<Change> ofProperties = all.stream().filter(it -> !InternalNames.contain(it.name())).toList();
-        return new Write(origin, kind, transaction.with(ofProperties, transaction.otherwise()), target,
+        return new Write(origin, kind, transaction.with(ofProperties, transaction.otherwise()),
                 all.stream().filter(it -> InternalNames.contain(it.name())).toList(), schedule, trial, rights, importLimits,
                 options,
                 timeout);
@@ -167,35 +136,40 @@ public record Write(Origin origin, Kind kind, Transaction transaction, @Nullable
         return is(Option.DRY_RUN) || is(Option.PROPOSED);
     }
 
+    /** Whether it puts or removes properties now and for good, and is not an undo. */
+    boolean isPlain() {
+        return kind instanceof ChangeWrite && schedule.isNow();
+    }
+
+    /** In the order in which they are checked within each stage. */
+    List<WriteRule> rules() {
+        return kind.policy().rulesFor(origin);
+    }
+
+    boolean requires(WriteRule rule) {
+        return rules().contains(rule);
+    }
+
+    /** False until its kind has computed them. Internal changes count too. */
+    boolean hasChanges() {
+        return !internal.isEmpty() || changes().findAny().isPresent();
+    }
+
     /** The changes of both branches. */
     Stream<Change> changes() {
         return transaction.otherwise().isEmpty() ? transaction.changes().stream()
                 : Stream.concat(transaction.changes().stream(), transaction.otherwise().stream());
     }
 
-    /**
-     * The changes, and what it stores in plans and proposals, all by the names of their properties. A begin stores the present
-     * value for its end, which needs no check.
-     */
+    /** What the rules check: the changes, and what it stores in plans and proposals, all by the names of their properties. */
     Stream<Change> concerned() {
-        return (kind == Kind.BEGIN || internal.isEmpty() ? changes() : Stream.concat(changes(), checkedInternal()))
+        return (internal.isEmpty() ? changes() : Stream.concat(changes(), kind.checkedInternal(this)))
                 .map(InternalNames::meant);
-    }
-
-    /**
-     * The internal changes that rules check. A retirement also removes tokens and proposals, which need no check or approval.
-     */
-    Stream<Change> checkedInternal() {
-        return switch (kind) {
-            case RETIRE -> internal.stream().filter(it -> Plans.isPlan(it.name()));
-            case APPROVAL -> internal.stream().filter(it -> !Token.isStored(it.name()));
-            default -> internal.stream();
-        };
     }
 
     /** Without values. */
     @Override
     public String toString() {
-        return kind + " from " + origin + ": " + transaction;
+        return kind.getClass().getSimpleName() + " from " + origin + ": " + transaction;
     }
 }

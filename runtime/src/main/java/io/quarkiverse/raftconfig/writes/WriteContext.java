@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.writes;
 
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -8,7 +7,6 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.properties.name.Flags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Encryption;
@@ -77,21 +75,10 @@ record WriteContext(PublishedState stored, Encryption encryption, Clocks now) {
     Predicate<String> markedIn(Write write) {
         Stream<String> said = !write.is(Write.Option.SECRET) ? Stream.empty()
                 : write.changes().filter(it -> it.value() != null).map(Change::name);
-        Stream<String> taken = takenBy(write).filter(it -> EncryptedValue.isEncrypted(it.value()))
+        Stream<String> taken = write.kind().valueSources(stored).filter(it -> EncryptedValue.isEncrypted(it.value()))
                 .map(it -> InternalNames.propertyOf(it.name()));
         Set<String> marked = Stream.concat(said, taken).collect(Collectors.toSet());
         return stored.encryptedNames().or(name -> marked.contains(InternalNames.propertyOf(name)));
-    }
-
-    /** The stored properties from which {@code write} takes its values. */
-    private Stream<Property> takenBy(Write write) {
-        if (write.target() instanceof Target.EarlierRevision to) {
-            return stored.back(to.revision(), to.prefix(), Clocks.NOTHING_IS_OVER).stream().map(PropertyChange::after)
-                    .filter(Objects::nonNull);
-        }
-        return write.target() instanceof Target.OpenProposal open
-                ? stored.properties().values().stream().filter(it -> it.revision() == open.revision())
-                : Stream.empty();
     }
 
     WriteContext asOf(long revision) {

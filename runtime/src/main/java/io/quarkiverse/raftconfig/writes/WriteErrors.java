@@ -40,6 +40,11 @@ final class WriteErrors {
         return refused("Idempotency-Key", "was already used for another write: use a new key");
     }
 
+    /** Whether the state has rejected a command because one of its properties was not as expected. */
+    static boolean isMismatchOfProperty(Outcome outcome) {
+        return outcome instanceof Outcome.Mismatch mismatch && !mismatch.name().equals(Outcome.WHOLE_STATE);
+    }
+
     /** @throws RaftConfigException if the state has rejected {@code command} */
     static void throwIfRejected(Outcome outcome, StampedCommand command) {
         if (outcome instanceof Outcome.Mismatch mismatch) {

@@ -1,69 +1,73 @@
 package io.quarkiverse.raftconfig.writes;
 
-/** What a write must pass. {@link WritePolicy} says which writes, and {@link RuleChecks} has the code. */
+/** A check that a write must pass. Each {@link WriteKind} lists its rules, and {@link RuleChecks} has their code. */
 enum WriteRule {
     /** A begin and an end are in the future. */
-    TIMES,
+    TIMES(Stage.BEFORE_READ),
     /** With {@code secret=true}: this node has a key. */
-    KEY,
+    KEY(Stage.BEFORE_READ),
     /** Secrets are overwritten, and files imported, only with {@code If-Match}. */
-    IF_MATCH,
+    IF_MATCH(Stage.BEFORE_READ),
     /** New values of {@code names.trial} have a trial, or an administrator gives a reason. */
-    REQUIRED_TRIAL,
+    REQUIRED_TRIAL(Stage.BEFORE_READ),
     /** A write of {@code names.approval} becomes a proposal, or an administrator gives a reason. */
-    APPROVAL,
+    APPROVAL(Stage.BEFORE_READ),
     /** Clients don't write the properties that store plans and proposals. */
-    RESERVED_NAMES,
+    RESERVED_NAMES(Stage.BEFORE_READ),
     /** A proposal has an author, and nothing that only its approval can decide. */
-    PROPOSABLE,
+    PROPOSABLE(Stage.BEFORE_READ),
     /** The limits of names, values and whole writes. */
-    SIZE,
+    SIZE(Stage.BEFORE_READ),
     /** Names are valid and not protected, and values are text without expressions. */
-    NAMES,
+    NAMES(Stage.BEFORE_READ),
     /** As {@link #NAMES}, and values have the types and constraints that the application declares. */
-    TYPES,
+    TYPES(Stage.BEFORE_READ),
     /** As {@link #TYPES}, a mapping has each name below its prefix, and a flag stays one. */
-    NEW_VALUES,
+    NEW_VALUES(Stage.BEFORE_READ),
     /** The caller may write the properties that the write turns out to change. */
-    RIGHTS,
-
-    // The following rules come after retries are recognized. They see the current state if RuleChecks.needCurrentState says so.
+    RIGHTS(Stage.BEFORE_READ),
 
     /** Conditions hold now, where the write would otherwise use up its idempotency key or be sent in vain. */
-    CONDITIONS,
+    CONDITIONS(Stage.AFTER_READ),
     /** It overwrites nothing that others have changed since the last import from the source in its {@link ImportLimits}. */
-    DRIFT,
-
+    DRIFT(Stage.AFTER_READ),
     /** It removes at most as many properties as its {@link ImportLimits} allow. */
-    REMOVALS,
+    REMOVALS(Stage.AFTER_READ),
     /** No other end is planned before a begin, and this node can read the values that an end restores. */
-    PLANNABLE,
+    PLANNABLE(Stage.AFTER_READ),
     /** The application on this node could still start (ADR 0095). */
-    NEXT_START,
+    NEXT_START(Stage.AFTER_READ),
     /** The other applications can use the new values, and could still start (ADR 0091). */
-    OTHER_APPLICATIONS,
-
-    // The following rules see the verdicts of the other applications.
+    OTHER_APPLICATIONS(Stage.AFTER_READ),
 
     /** Another application with a name knows its own names that get new values. */
-    KNOWN_NAMES,
+    KNOWN_NAMES(Stage.AFTER_VERDICTS),
     /** An application uses each name that gets a new value, if its {@link ImportLimits} demand that. */
-    USED_NAMES,
+    USED_NAMES(Stage.AFTER_VERDICTS),
     /** The running applications that read a secret have the key with which it is encrypted. */
-    READABLE_SECRETS,
+    READABLE_SECRETS(Stage.AFTER_VERDICTS),
     /** With {@code unchecked=reject}: the applications that may read the names have made all their checks. */
-    CHECKED,
+    CHECKED(Stage.AFTER_VERDICTS),
     /** Running instances can try at least one value. An import needs none: a pipeline asks for a trial of every file. */
-    TRIABLE;
+    TRIABLE(Stage.AFTER_VERDICTS);
 
+    /** When a rule is checked. Within a stage, the {@link WritePolicy} gives the order. */
     enum Stage {
+        /** As soon as the changes are known, with the state of this node unless they were computed from a newer one. */
         BEFORE_READ,
+        /** Unless the write is a retry. The state is the current one if {@link RuleChecks#needCurrentState} asks for it. */
         AFTER_READ,
+        /** With the verdicts of the other applications. */
         AFTER_VERDICTS
     }
 
+    private final Stage stage;
+
+    WriteRule(Stage stage) {
+        this.stage = stage;
+    }
+
     Stage stage() {
-        return compareTo(CONDITIONS) < 0 ? Stage.BEFORE_READ
-                : compareTo(KNOWN_NAMES) < 0 ? Stage.AFTER_READ : Stage.AFTER_VERDICTS;
+        return stage;
     }
 }

@@ -108,7 +108,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
             addIfAny(violations, compare.name(), expectationProblem(compare.name(), compare.expectation(), isSecret));
         }
         write.concerned().takeWhile(it -> violations.size() < violationsMax)
-                .filter(it -> write.kind() != Write.Kind.RESTORE || !isIgnoredSetting(it.name()))
+                .filter(it -> !(write.kind() instanceof RestoreWrite) || !isIgnoredSetting(it.name()))
                 .forEach(it -> addProblems(violations, it, ofApplication, isSecret));
         String comment = write.transaction().comment();
         addIfAny(violations, "comment", comment == null || PropertyValue.isUnicode(comment) ? null : NOT_UNICODE);
@@ -190,12 +190,16 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
 
     /** {@link WriteRule#SIZE}. What a write plans comes on top of its limits. */
     void checkSizes(Write write) {
-        switch (write.kind()) {
-            case CHANGE, UNDO -> checkSizesOfTransaction(write);
-            case ROLLBACK -> checkSizesOfMany("a rollback changes ", write.concerned());
+        WriteKind kind = write.kind();
+        if (kind instanceof ChangeWrite || kind instanceof UndoWrite) {
+            checkSizesOfTransaction(write);
+        } else if (kind instanceof RollbackWrite) {
+            checkSizesOfMany("a rollback changes ", write.concerned());
+        } else if (kind instanceof RestoreWrite) {
             // The limits of the store count for the whole.
-            case RESTORE -> write.concerned().forEach(this::checkSizes);
-            default -> checkSizesOfImport(write.changes());
+            write.concerned().forEach(this::checkSizes);
+        } else {
+            checkSizesOfImport(write.changes());
         }
     }
 

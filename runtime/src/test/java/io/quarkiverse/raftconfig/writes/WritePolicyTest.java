@@ -6,25 +6,35 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
 /** The table of rules in {@code docs/architecture.md} is that of the code. */
 class WritePolicyTest {
-    private static final List<Write.Kind> COLUMNS = List.of(Write.Kind.CHANGE, Write.Kind.IMPORT, Write.Kind.APPROVAL,
-            Write.Kind.BEGIN, Write.Kind.UNDO, Write.Kind.ROLLBACK, Write.Kind.RESTORE, Write.Kind.CANCEL, Write.Kind.RETIRE);
+    private static final List<Column> COLUMNS = List.of(new Column("change", ChangeWrite.KIND.policy()),
+            new Column("import", ImportWrite.KIND.policy()), new Column("approval", ApprovalWrite.POLICY),
+            new Column("begin", BeginPlanWrite.KIND.policy()), new Column("undo", UndoWrite.KIND.policy()),
+            new Column("rollback", RollbackWrite.POLICY), new Column("restore", RestoreWrite.POLICY),
+            new Column("cancel", CancelPlanWrite.POLICY), new Column("retire", RetirementWrite.POLICY));
+    private static final List<WritePolicy> WITHOUT_COLUMN = List.of(EndPlanWrite.KIND.policy(), EndProposalWrite.POLICY);
+
+    private record Column(String title, WritePolicy policy) {
+        String cell(WriteRule rule) {
+            return policy.rulesFor(Write.Origin.JAVA).contains(rule) ? " yes "
+                    : policy.rulesFor(Write.Origin.HTTP).contains(rule) ? " HTTP " : " ";
+        }
+    }
 
     @Test
     void theDocsShowEachRule() throws IOException {
         List<String> page = Files.readAllLines(Path.of("../docs/architecture.md"));
         assertThat(page).contains("| rule | requires | "
-                + COLUMNS.stream().map(it -> it.name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(" | "))
-                + " | again on the member |");
+                + COLUMNS.stream().map(Column::title).collect(Collectors.joining(" | ")) + " | again on the member |");
         for (WriteRule rule : WriteRule.values()) {
-            String cells = COLUMNS.stream().map(kind -> cell(rule, kind)).collect(Collectors.joining("|"));
-            String follower = WritePolicy.of(Write.Kind.CHANGE, Write.Origin.FOLLOWER).contains(rule) ? " yes " : " ";
+            String cells = COLUMNS.stream().map(column -> column.cell(rule)).collect(Collectors.joining("|"));
+            String follower = ChangeWrite.KIND.policy().rulesFor(Write.Origin.FOLLOWER).contains(rule) ? " yes " : " ";
             assertThat(page).filteredOn(it -> it.startsWith("| `" + rule + "` |")).singleElement().asString()
                     .endsWith(" |" + cells + "|" + follower + "|");
         }
@@ -32,13 +42,26 @@ class WritePolicyTest {
 
     @Test
     void theKindsWithoutAColumnHaveNoRules() {
-        assertThat(Write.Kind.values()).filteredOn(it -> !COLUMNS.contains(it))
-                .containsExactly(Write.Kind.END, Write.Kind.UPKEEP)
-                .allSatisfy(kind -> assertThat(WritePolicy.of(kind, Write.Origin.HTTP)).isEmpty());
+        assertThat(kinds(WriteKind.class)).hasSize(COLUMNS.size() + WITHOUT_COLUMN.size());
+        assertThat(WITHOUT_COLUMN).allSatisfy(policy -> assertThat(policy.rulesFor(Write.Origin.HTTP)).isEmpty());
     }
 
-    private static String cell(WriteRule rule, Write.Kind kind) {
-        return WritePolicy.of(kind, Write.Origin.JAVA).contains(rule) ? " yes "
-                : WritePolicy.of(kind, Write.Origin.HTTP).contains(rule) ? " HTTP " : " ";
+    /** So a policy reads in the order in which its rules are checked. */
+    @Test
+    void eachKindListsItsRulesStageByStage() {
+        assertThat(COLUMNS).allSatisfy(
+                column -> assertThat(column.policy().rulesFor(Write.Origin.HTTP)).map(WriteRule::stage).isSorted());
+    }
+
+    /** Otherwise they would never be checked. */
+    @Test
+    void aKindWithRulesThatNeedVerdictsAsksTheOtherApplications() {
+        assertThat(COLUMNS).map(column -> column.policy().rulesFor(Write.Origin.HTTP))
+                .filteredOn(rules -> rules.stream().anyMatch(it -> it.stage() == WriteRule.Stage.AFTER_VERDICTS))
+                .isNotEmpty().allSatisfy(rules -> assertThat(rules).contains(WriteRule.OTHER_APPLICATIONS));
+    }
+
+    private static Stream<Class<?>> kinds(Class<?> type) {
+        return type.isSealed() ? Stream.of(type.getPermittedSubclasses()).flatMap(WritePolicyTest::kinds) : Stream.of(type);
     }
 }

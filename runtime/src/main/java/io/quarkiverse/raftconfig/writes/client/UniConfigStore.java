@@ -25,11 +25,14 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.ClearState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.writes.CancelPlanWrite;
+import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.RejectedWrite;
-import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.RollbackWrite;
 import io.quarkiverse.raftconfig.writes.TrialBeforeWrite;
 import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WriteKind;
 import io.quarkiverse.raftconfig.writes.WriteSchedule;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -88,14 +91,15 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
     @Override
     public Uni<Long> rollback(long toRevision, String prefix, WriteOptions options) {
         Transaction rollback = ApiConversion.rollback(toRevision, options);
-        Uni<Long> made = client.by(options).flatMap(by -> client.write(write(Write.Kind.ROLLBACK, rollback.named(by), options)
-                .about(new Target.EarlierRevision(toRevision, prefix)))).map(completed -> completed.rollback().revision());
+        Uni<Long> made = client.by(options)
+                .flatMap(by -> client.write(write(new RollbackWrite(toRevision, prefix), rollback.named(by), options)))
+                .map(completed -> completed.rollback().revision());
         return awaitingBeans(made, Long::longValue, options);
     }
 
     private Uni<Outcome.Applied> write(Transaction transaction, WriteOptions options) {
         Uni<CompletedWrite> made = client.by(options)
-                .flatMap(by -> client.write(write(Write.Kind.CHANGE, transaction.named(by), options)
+                .flatMap(by -> client.write(write(ChangeWrite.KIND, transaction.named(by), options)
                         .scheduled(WriteSchedule.of(options.at(), options.until()))
                         .tried(trial != null ? trial : TrialBeforeWrite.of(options))));
         return awaitingBeans(made.map(completed -> clear(completed.applied())), Outcome.Applied::revision, options);
@@ -122,16 +126,16 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
         });
     }
 
-    private static Write write(Write.Kind kind, Transaction transaction, WriteOptions options) {
+    private static Write write(WriteKind kind, Transaction transaction, WriteOptions options) {
         return Write.of(Write.Origin.JAVA, kind, transaction, options.timeout());
     }
 
     /** With secrets in clear text. */
     private Outcome.Applied clear(Outcome.Applied outcome) {
         return new Outcome.Applied(outcome.revision(), outcome.succeeded(), outcome.results().stream().map(it -> {
-            Property completed = it.property();
-            return completed == null ? it
-                    : new Outcome.Result(it.name(), client.validator().encryption().clear(completed), it.existed());
+            Property written = it.property();
+            return written == null ? it
+                    : new Outcome.Result(it.name(), client.validator().encryption().clear(written), it.existed());
         }).toList(), outcome.repeated());
     }
 
@@ -145,8 +149,8 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
     public Uni<Boolean> cancelPlanned(String name) {
         WriteOptions options = WriteOptions.DEFAULTS;
         return client.by(options)
-                .flatMap(by -> client.write(write(Write.Kind.CANCEL, new Transaction(by, null, null, List.of()), options)
-                        .about(new Target.PlanOfProperty(name))))
+                .flatMap(by -> client
+                        .write(write(new CancelPlanWrite(name), new Transaction(by, null, null, List.of()), options)))
                 .map(completed -> true)
                 // Nothing is planned.
                 .onFailure(failure -> failure instanceof RejectedWrite rejected

@@ -41,6 +41,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
@@ -317,7 +318,7 @@ class ConfigStoreTest {
     }
 
     private Outcome.Applied unlessThere(Transaction transaction) {
-        return client.write(Write.of(Write.Origin.HTTP, Write.Kind.CHANGE, transaction, Duration.ofSeconds(1))
+        return client.write(Write.of(Write.Origin.HTTP, ChangeWrite.KIND, transaction, Duration.ofSeconds(1))
                 .with(Write.Option.UNCONDITIONAL)).await().indefinitely().applied();
     }
 

@@ -43,9 +43,10 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.ApprovalWrite;
+import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.DuePlans;
-import io.quarkiverse.raftconfig.writes.Target;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.WriteSchedule;
@@ -312,8 +313,8 @@ class FeaturesTogetherTest {
         Proposal proposal = Objects
                 .requireNonNull(write(Write.Origin.HTTP, null, null, null, put("fee", "5"), put("name", "Cups")).proposal());
         leader.client
-                .write(Write.of(Write.Origin.HTTP, Write.Kind.APPROVAL, new Transaction("ben", null, null, List.of()), TIMEOUT)
-                        .about(new Target.OpenProposal(proposal.revision())))
+                .write(Write.of(Write.Origin.HTTP, new ApprovalWrite(proposal.revision()),
+                        new Transaction("ben", null, null, List.of()), TIMEOUT))
                 .await().indefinitely();
 
         assertThat(store.transact(Comparison.when("name", Expectation.present()).and("fee", Expectation.present())
@@ -385,7 +386,7 @@ class FeaturesTogetherTest {
                 until == null ? null : PlannedTime.after(until),
                 null, null);
         return leader.client
-                .write(Write.of(origin, Write.Kind.CHANGE, new Transaction("ann", null, key, List.of(changes)), TIMEOUT)
+                .write(Write.of(origin, ChangeWrite.KIND, new Transaction("ann", null, key, List.of(changes)), TIMEOUT)
                         .scheduled(schedule))
                 .await().indefinitely();
     }

@@ -25,8 +25,9 @@ import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.writes.ApprovalWrite;
+import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.RejectedWrite;
-import io.quarkiverse.raftconfig.writes.Target;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.WriteSchedule;
@@ -95,13 +96,14 @@ class ProposedWritesTest {
 
     private Proposal propose(Transaction write) {
         return Objects.requireNonNull(
-                client.write(Write.of(Write.Origin.HTTP, Write.Kind.CHANGE, write, TIMEOUT)).await().indefinitely().proposal());
+                client.write(Write.of(Write.Origin.HTTP, ChangeWrite.KIND, write, TIMEOUT)).await().indefinitely().proposal());
     }
 
     private Outcome.Applied approve(Proposal proposal, @Nullable PlannedTime at, @Nullable PlannedTime until) {
         return client
-                .write(Write.of(Write.Origin.HTTP, Write.Kind.APPROVAL, new Transaction("ben", null, null, List.of()), TIMEOUT)
-                        .about(new Target.OpenProposal(proposal.revision()))
+                .write(Write
+                        .of(Write.Origin.HTTP, new ApprovalWrite(proposal.revision()),
+                                new Transaction("ben", null, null, List.of()), TIMEOUT)
                         .scheduled(new WriteSchedule(at, until, null, null)))
                 .await().indefinitely().applied();
     }

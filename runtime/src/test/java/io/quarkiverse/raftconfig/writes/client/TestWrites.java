@@ -7,8 +7,10 @@ import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
-import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.RestoreWrite;
+import io.quarkiverse.raftconfig.writes.RollbackWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.smallrye.mutiny.Uni;
 
@@ -34,14 +36,14 @@ public final class TestWrites {
     }
 
     public static Write change(Transaction transaction, Duration timeout) {
-        return Write.of(Write.Origin.JAVA, Write.Kind.CHANGE, transaction, timeout);
+        return Write.of(Write.Origin.JAVA, ChangeWrite.KIND, transaction, timeout);
     }
 
     private static Write of(Rollback rollback, Duration timeout) {
-        return Write.of(Write.Origin.JAVA, Write.Kind.ROLLBACK,
+        return Write.of(Write.Origin.JAVA, new RollbackWrite(rollback.toRevision(), rollback.prefix()),
                 new Transaction(rollback.by(), rollback.comment(), rollback.idempotencyKey(), List.of())
                         .expecting(rollback.expectedRevision()),
-                timeout).about(new Target.EarlierRevision(rollback.toRevision(), rollback.prefix()));
+                timeout);
     }
 
     /** Restores backups through one client. */
@@ -49,8 +51,8 @@ public final class TestWrites {
         /** @return the restored revision */
         public Uni<Long> restore(Backup backup, boolean isDryRun, Duration timeout) {
             return client
-                    .write(Write.of(Write.Origin.HTTP, Write.Kind.RESTORE, new Transaction("", null, null, List.of()), timeout)
-                            .about(new Target.WholeBackup(backup)).with(Write.Option.DRY_RUN, isDryRun))
+                    .write(Write.of(Write.Origin.HTTP, new RestoreWrite(backup), new Transaction("", null, null, List.of()),
+                            timeout).with(Write.Option.DRY_RUN, isDryRun))
                     .map(written -> ((Outcome.Restored) written.outcome()).revision());
         }
     }

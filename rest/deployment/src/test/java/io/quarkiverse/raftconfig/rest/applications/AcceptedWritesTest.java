@@ -33,7 +33,8 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.testing.StoredState;
-import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.ApprovalWrite;
+import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkus.test.QuarkusUnitTest;
@@ -277,10 +278,10 @@ class AcceptedWritesTest {
             return;
         }
         Proposal made = Objects.requireNonNull(client
-                .write(Write.of(Write.Origin.HTTP, Write.Kind.CHANGE, write, TIMEOUT).with(Write.Option.PROPOSED)).await()
+                .write(Write.of(Write.Origin.HTTP, ChangeWrite.KIND, write, TIMEOUT).with(Write.Option.PROPOSED)).await()
                 .indefinitely().proposal());
-        client.write(Write.of(Write.Origin.HTTP, Write.Kind.APPROVAL, new Transaction("ben", null, null, List.of()), TIMEOUT)
-                .about(new Target.OpenProposal(made.revision()))).await().indefinitely();
+        client.write(Write.of(Write.Origin.HTTP, new ApprovalWrite(made.revision()),
+                new Transaction("ben", null, null, List.of()), TIMEOUT)).await().indefinitely();
     }
 
     private static Changes asChanges(Map<String, @Nullable String> changes) {

@@ -15,14 +15,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.PropertyValue;
 import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.Token;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
@@ -35,17 +33,13 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.writes.TokenRules;
 import io.quarkiverse.raftconfig.writes.TokenWriter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
 /** Creates, lists and withdraws the tokens with which one application follows. */
 public record ApplicationTokens(Node node, ConfigClient client, TokenSettings settings) {
-
-    /** An instance announces its profiles in one short text. */
-    private static final int PROFILES_LENGTH_MAX = 100;
-    /** Tokens don't count towards {@code limits.application-size}. */
-    private static final int TOKENS_OF_OWNER_MAX = 20;
 
     /** Handles {@code {"profiles": ["staging"], "comment": "..."}}. Both fields are optional, and so is the body. */
     public Uni<ResponseBuilder> create(Call call, String application) {
@@ -57,18 +51,14 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         ObjectNode body = call.body().length == 0 ? Json.object() : call.json();
         call.checks().knownFields(body, "", "profiles", "comment");
         boolean isAdmin = caller.rights().have(Right.ADMIN);
-        List<String> allowed = settings.profilesOfOwners();
-        List<String> profiles = profiles(body.get("profiles"), isAdmin || allowed.contains("prod") ? List.of("prod") : allowed,
-                call.checks());
+        TokenRules rules = new TokenRules(client.state().tokens(), settings.profilesOfOwners());
+        List<String> profiles = profiles(body.get("profiles"), rules.defaultProfiles(isAdmin), call.checks());
         if (!isAdmin) {
             call.checks().throwIfInvalid();
-            limitOwner(caller, application, profiles);
+            rules.checkOwnerLimits(caller, application, profiles);
         }
-        profiles.stream().filter(profile -> !profile.equals(application) && isApplication(profile))
-                .forEach(profile -> call.checks().addViolation("profiles", "must not have " + profile
-                        + ", which is another application. The token would read its properties and secrets"));
-        rejectProfile(call, application, client.state(), settings,
-                "which would read its properties and secrets. Choose another name, or withdraw that token");
+        rules.problemsOfNewToken(application, profiles, Members.requireMember(node).applications().builds())
+                .forEach(it -> call.checks().addViolation(it.name(), it.message()));
         String comment = call.checks().comment(body);
         if (comment != null && !PropertyValue.isUnicode(comment)) {
             call.checks().addViolation("comment", "must be Unicode text");
@@ -82,29 +72,6 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
                         : Responses.ok(view(created, call)).status(201));
     }
 
-    /** An application and a profile are stored alike. */
-    static void rejectProfile(Call call, String application, VisibleState state, TokenSettings settings, String advice) {
-        if (settings.profilesOfOwners().contains(application) && !PropertyName.isStandardProfile(application)) {
-            call.checks().addViolation("application", "is a profile in quarkus.raft-config.rights.applications.profiles");
-        }
-        state.tokens().stream().filter(it -> it.scope().sharesProfile(application)).findFirst()
-                .ifPresent(it -> call.checks().addViolation("application", "is a profile of the token " + it.id() + " of "
-                        + it.scope().application()
-                        + ", " + advice));
-    }
-
-    private void limitOwner(Caller caller, String application, List<String> profiles) {
-        if (!settings.profilesOfOwners().containsAll(profiles)) {
-            throw caller.forbidden(Right.ADMIN,
-                    "a token with other profiles than " + String.join(", ", settings.profilesOfOwners())
-                            + " (quarkus.raft-config.rights.applications.profiles)");
-        } else if (client.state().tokens().stream().filter(it -> it.scope().application().equals(application))
-                .count() >= TOKENS_OF_OWNER_MAX) {
-            throw Problem.conflict("The application " + application + " has " + TOKENS_OF_OWNER_MAX
-                    + " tokens. Withdraw one that is not in use");
-        }
-    }
-
     private static List<String> profiles(@Nullable JsonNode given, List<String> usual, Checks checks) {
         if (given == null || given.isNull()) {
             return usual;
@@ -114,15 +81,8 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         if (!given.isArray() || profiles.isEmpty() || !profiles.stream().allMatch(PropertyName::isProfile)) {
             checks.addViolation("profiles", "must be a list of one or more profiles, such as [\"prod\", \"eu\"]");
         }
-        checks.limited("profiles", String.join(",", profiles), PROFILES_LENGTH_MAX);
+        checks.limited("profiles", String.join(",", profiles), TokenRules.PROFILES_LENGTH_MAX);
         return profiles;
-    }
-
-    private boolean isApplication(String profile) {
-        return PropertyName.canNameApplication(profile) && Stream
-                .concat(client.state().tokens().stream().map(it -> it.scope().application()),
-                        Members.requireMember(node).applications().builds().stream().map(Build::application))
-                .anyMatch(profile::equals);
     }
 
     /** With the secrets that the holder reads although they are not its own. */

@@ -25,7 +25,8 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
-import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.RetirementWrite;
+import io.quarkiverse.raftconfig.writes.TokenRules;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -39,8 +40,8 @@ public record Retirements(Node node, ConfigClient client, WriteResponses writeRe
 
     public Uni<ResponseBuilder> retire(Call call, String application) {
         ApplicationTokens.requireOwner(call, application, node);
-        ApplicationTokens.rejectProfile(call, application, client.state(), settings,
-                "so it can't be retired. Withdraw that token first");
+        new TokenRules(client.state().tokens(), settings.profilesOfOwners()).problemsOfRetirement(application)
+                .forEach(it -> call.checks().addViolation(it.name(), it.message()));
         WriteRequest request = WriteRequest.of(call, "dryRun", "approval", "comment");
         request.rejectIfNoneMatch(call.checks());
         call.throwIfInvalid();
@@ -77,8 +78,8 @@ public record Retirements(Node node, ConfigClient client, WriteResponses writeRe
         // Without an idempotency key: a repeated request finds nothing more to remove.
         Transaction transaction = new Transaction(request.caller().name(),
                 request.commentOrDefault(request.comment(), "Retirement of " + application), null, List.of());
-        return client.write(request.write(Write.Kind.RETIRE, transaction.expecting(state.revision()))
-                .about(new Target.WholeApplication(application)).with(Write.Option.AFTER_READ)).flatMap(written -> {
+        return client.write(request.write(new RetirementWrite(application), transaction.expecting(state.revision()))
+                .with(Write.Option.AFTER_READ)).flatMap(written -> {
                     ObjectNode view = view(application, state, request);
                     long revision = written.applied().revision();
                     return written.proposal() != null ? writeResponses.proposed(request, written, view)

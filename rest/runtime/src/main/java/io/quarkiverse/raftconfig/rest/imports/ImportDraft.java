@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.writes.FlagChecks;
 import io.quarkiverse.raftconfig.writes.ImportDrift;
 import io.quarkiverse.raftconfig.writes.ImportSource;
 import io.quarkiverse.raftconfig.writes.ImportSourceMarks;
+import io.quarkiverse.raftconfig.writes.ImportWrite;
 import io.quarkiverse.raftconfig.writes.RequiredTrials;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
@@ -100,7 +101,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
     private static Function<Change, @Nullable String> untried(PropertyFiles.Import file, VisibleState state,
             WriteValidator validator) {
         WriteRequest request = file.request();
-        Write empty = request.write(Write.Kind.IMPORT, request.transaction(null, List.of()));
+        Write empty = request.write(ImportWrite.KIND, request.transaction(null, List.of()));
         RequiredTrials trials = new RequiredTrials(validator);
         return change -> request.isDryRun() && !file.options().skipsRefused() ? null : trials.problem(change, empty, state);
     }
@@ -117,7 +118,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
     Write write() {
         WriteRequest request = file.request();
         List<Change> all = Stream.concat(found.changes().stream(), confirmed.stream()).toList();
-        return request.write(Write.Kind.IMPORT, request.transaction(comment, all).expecting(before.revision()))
+        return request.write(ImportWrite.KIND, request.transaction(comment, all).expecting(before.revision()))
                 .withImportLimits(file.options().limits());
     }
 

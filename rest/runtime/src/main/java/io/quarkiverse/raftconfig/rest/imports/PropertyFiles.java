@@ -60,6 +60,7 @@ import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
 import io.quarkiverse.raftconfig.runtime.source.Shadows;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.ImportWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -327,7 +328,7 @@ public final class PropertyFiles {
     private Uni<ResponseBuilder> repeated(Import file, WriteRequest request, VisibleState state) {
         long done = request.matchedRevision() + 1;
         if (!client.writer().hasMadeNextRevision(
-                request.write(Write.Kind.IMPORT, request.transaction(null, List.of()).expecting(request.matchedRevision())))) {
+                request.write(ImportWrite.KIND, request.transaction(null, List.of()).expecting(request.matchedRevision())))) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }
         ImportDraft draft = ImportDraft.ofWholeFile(file, new ConfigTable(done, Collections.emptyNavigableMap()),

@@ -19,8 +19,7 @@ import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.writes.Target;
-import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.RestoreWrite;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -61,8 +60,7 @@ public final class Backups {
         Uni<ResponseBuilder> restored = Uni.createFrom().item(() -> read(sent))
                 .runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
                 .flatMap(backup -> client
-                        .write(request.write(Write.Kind.RESTORE, request.transaction(null, List.of()))
-                                .about(new Target.WholeBackup(backup)))
+                        .write(request.write(new RestoreWrite(backup), request.transaction(null, List.of())))
                         .onFailure(OutcomeUnknown.class).transform(Problem::ofRestore)
                         .flatMap(written -> restored(backup, request)));
         return request.isDryRun() ? restored : Caller.of(call).audited("restore a backup", restored);

@@ -18,8 +18,7 @@ import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.writes.Target;
-import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.CancelPlanWrite;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -67,7 +66,7 @@ public final class PlanOperations {
         // Only a request that may become a proposal uses its key.
         String key = names.needsApproval(name) ? request.idempotencyKey() : null;
         Transaction cancel = new Transaction(request.caller().name(), request.comment(), key, List.of());
-        return client.write(request.write(Write.Kind.CANCEL, cancel).about(new Target.PlanOfProperty(name)))
+        return client.write(request.write(new CancelPlanWrite(name), cancel))
                 .flatMap(written -> {
                     if (written.proposal() != null) {
                         return writeResponses.proposed(request, written, Json.object());

@@ -27,8 +27,8 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.TextDecoder;
+import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
-import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -45,7 +45,7 @@ public final class PropertyWrites {
     public Uni<ResponseBuilder> rehearse() {
         WriteRequest request = WriteRequest.rehearsal(client.limits());
         return write(request, request.transaction(null, List.of(new Change("rehearsal", "1", expectation(request)))),
-                completed -> completed(completed, request));
+                completed -> written(completed, request));
     }
 
     public Uni<ResponseBuilder> put(Call call, String name) {
@@ -65,7 +65,7 @@ public final class PropertyWrites {
         String comment = checks.comment(body);
         call.throwIfInvalid();
         Change change = new Change(name, value, expectation(request));
-        return write(request, transaction(request, comment, List.of(change)), completed -> completed(completed, request));
+        return write(request, transaction(request, comment, List.of(change)), completed -> written(completed, request));
     }
 
     public Uni<ResponseBuilder> delete(Call call, String name) {
@@ -139,12 +139,12 @@ public final class PropertyWrites {
     /** @param response unless the write waits for an approval */
     private Uni<ResponseBuilder> write(WriteRequest request, Transaction transaction,
             Function<CompletedWrite, Uni<ResponseBuilder>> response) {
-        return client.write(request.write(Write.Kind.CHANGE, transaction)).flatMap(completed -> completed.proposal() == null
+        return client.write(request.write(ChangeWrite.KIND, transaction)).flatMap(completed -> completed.proposal() == null
                 ? response.apply(completed)
                 : writeResponses.proposed(request, completed, Json.object()));
     }
 
-    private Uni<ResponseBuilder> completed(CompletedWrite completed, WriteRequest request) {
+    private Uni<ResponseBuilder> written(CompletedWrite completed, WriteRequest request) {
         Outcome.Applied outcome = completed.applied();
         Outcome.Result result = outcome.results().get(0);
         return writeResponses.response(request, completed, result.existed() ? 200 : 201, outcome.revision(),

@@ -34,8 +34,9 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.writes.ApprovalWrite;
 import io.quarkiverse.raftconfig.writes.AuditLog;
-import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.EndProposalWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -134,8 +135,8 @@ public final class Proposals {
                     ScheduleParameters.read(proposal.options().begins(), proposal.options().ends(), new Checks()));
             String retired = state.proposal(number) == null ? null : proposal.retires();
             Uni<?> stopped = retired == null ? Uni.createFrom().voidItem() : requireStopped.apply(retired);
-            return stopped.chain(() -> client.write(whole.write(Write.Kind.APPROVAL, approval)
-                    .about(new Target.OpenProposal(number)).with(Write.Option.AFTER_READ)))
+            return stopped
+                    .chain(() -> client.write(whole.write(new ApprovalWrite(number), approval).with(Write.Option.AFTER_READ)))
                     .flatMap(completed -> writeResponses.changed(whole, completed, Json.object()));
         }).onFailure(RevisionMismatch.class).transform(mismatch -> Problem.mismatch(mismatch,
                 "Proposal " + number + " can't be approved any more: it has ended, or one of its properties was written since. "
@@ -211,8 +212,9 @@ public final class Proposals {
             }
             String comment = (isOwn ? WITHDRAWN : REJECTED) + (reason == null ? "" : ": " + reason);
             Write end = Write
-                    .of(Write.Origin.HTTP, Write.Kind.UPKEEP, new Transaction(caller.name(), comment, null, List.of()), timeout)
-                    .about(new Target.OpenProposal(proposal.revision())).with(Write.Option.AFTER_READ)
+                    .of(Write.Origin.HTTP, new EndProposalWrite(proposal.revision()),
+                            new Transaction(caller.name(), comment, null, List.of()), timeout)
+                    .with(Write.Option.AFTER_READ)
                     .with(Write.Option.DRY_RUN, isDryRun);
             return client.write(end).map(done -> {
                 ObjectNode view = Json.object();

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
-import io.quarkiverse.raftconfig.writes.Target;
+import io.quarkiverse.raftconfig.writes.RollbackWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -54,8 +54,7 @@ public final class Rollbacks {
         long toRevision = body.path("toRevision").longValue();
         Transaction transaction = request.transaction(
                 request.commentOrDefault(request.commentOr(comment), "Rollback to revision " + toRevision), List.of());
-        Write write = request.write(Write.Kind.ROLLBACK, transaction.expecting(request.matchedRevision()))
-                .about(new Target.EarlierRevision(toRevision, prefix));
+        Write write = request.write(new RollbackWrite(toRevision, prefix), transaction.expecting(request.matchedRevision()));
         // The response may be as large as an import.
         return client.write(write).emitOn(Infrastructure.getDefaultWorkerPool())
                 .flatMap(completed -> completed.proposal() == null

@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WriteKind;
 import io.quarkiverse.raftconfig.writes.WriteSchedule;
 
 /**
@@ -160,7 +161,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
     }
 
     /** A write with the options of this request. */
-    public Write write(Write.Kind kind, Transaction transaction) {
+    public Write write(WriteKind kind, Transaction transaction) {
         return Write.of(Write.Origin.HTTP, kind, transaction, timeLeft()).limitedTo(caller).scheduled(schedule)
                 .tried(trial == null ? null : trial.trial())
                 .with(Write.Option.DRY_RUN, isDryRun)

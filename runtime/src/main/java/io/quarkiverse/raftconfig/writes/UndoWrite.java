@@ -1,5 +1,19 @@
 package io.quarkiverse.raftconfig.writes;
 
+import static io.quarkiverse.raftconfig.writes.WriteRule.APPROVAL;
+import static io.quarkiverse.raftconfig.writes.WriteRule.CHECKED;
+import static io.quarkiverse.raftconfig.writes.WriteRule.CONDITIONS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.IF_MATCH;
+import static io.quarkiverse.raftconfig.writes.WriteRule.KEY;
+import static io.quarkiverse.raftconfig.writes.WriteRule.NEXT_START;
+import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.READABLE_SECRETS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.REQUIRED_TRIAL;
+import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.TRIABLE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.TYPES;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,20 +31,31 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 
-/** Recognizes an undo. The APIs have no operation for it: the console and other clients send a transaction. */
-final class Undo {
-    private Undo() {
+/**
+ * Restores what the last revision of some properties has changed. The APIs have no operation for it: the console and other
+ * clients send a transaction, which {@link #recognize} tells from other changes.
+ */
+final class UndoWrite extends ListedChangesWrite {
+    static final WriteKind KIND = new UndoWrite();
+
+    private UndoWrite() {
+        // TYPES in place of NEW_VALUES: an earlier value may return although no mapping has its name.
+        super(WritePolicy.of(KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, NEXT_START,
+                OTHER_APPLICATIONS, READABLE_SECRETS, CHECKED, TRIABLE));
     }
 
-    /** The same write. A change has the kind {@link Write.Kind#UNDO} exactly if it is one in {@code context}. */
-    static Write recognized(Write write, WriteContext context) {
-        return write.origin() == Write.Origin.FOLLOWER || !mayBeOne(write) ? write
-                : write.as(isUndo(write.transaction(), context.clear()) ? Write.Kind.UNDO : Write.Kind.CHANGE);
+    /**
+     * The same write. A change has this kind exactly if it is an undo in {@code context}. The write of a follower keeps its
+     * kind, because the application of the member makes no exception for an undo.
+     */
+    static Write recognize(Write write, WriteContext context) {
+        return write.origin() == Write.Origin.FOLLOWER || !mayBeUndo(write) ? write
+                : write.as(isUndo(write.transaction(), context.clear()) ? KIND : ChangeWrite.KIND);
     }
 
-    /** Whether the write of a follower is a rollback or an undo. The application of the member makes no exception for it. */
-    static boolean goesBack(Write write, WriteContext context) {
-        return write.kind() == Write.Kind.ROLLBACK || (mayBeOne(write) && isUndo(write.transaction(), context.clear()));
+    /** Also true for the undo of a follower, which does not have this kind. */
+    static boolean isUndoOrRollback(Write write, WriteContext context) {
+        return write.kind() instanceof RollbackWrite || (mayBeUndo(write) && isUndo(write.transaction(), context.clear()));
     }
 
     /**
@@ -38,7 +63,7 @@ final class Undo {
      * With later changes, it produces a state that never existed.
      */
     static boolean restoresState(Write write, WriteContext context) {
-        if (!mayBeOne(write)) {
+        if (!mayBeUndo(write)) {
             return false;
         }
         ClearState state = context.clear();
@@ -52,8 +77,8 @@ final class Undo {
                 && state.diff(before, state.revision(), "").stream().map(PropertyChange::name).allMatch(undone::contains);
     }
 
-    private static boolean mayBeOne(Write write) {
-        return (write.kind() == Write.Kind.CHANGE || write.kind() == Write.Kind.UNDO) && write.schedule().isNow()
+    private static boolean mayBeUndo(Write write) {
+        return (write.kind() instanceof ChangeWrite || write.kind() instanceof UndoWrite) && write.schedule().isNow()
                 && write.internal().isEmpty() && !write.transaction().compares().isEmpty()
                 && write.transaction().otherwise().isEmpty();
     }

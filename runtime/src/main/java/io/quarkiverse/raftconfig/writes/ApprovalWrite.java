@@ -1,0 +1,110 @@
+package io.quarkiverse.raftconfig.writes;
+
+import static io.quarkiverse.raftconfig.writes.WriteRule.CHECKED;
+import static io.quarkiverse.raftconfig.writes.WriteRule.NEXT_START;
+import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.PLANNABLE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.READABLE_SECRETS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.TIMES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.TYPES;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+
+/** Makes the changes of a proposal, and removes it. */
+public final class ApprovalWrite extends WriteKind {
+    static final WritePolicy POLICY = WritePolicy.of(TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, OTHER_APPLICATIONS,
+            READABLE_SECRETS, CHECKED);
+
+    private final long proposalRevision;
+
+    /** @param proposalRevision at which the proposal was made */
+    public ApprovalWrite(long proposalRevision) {
+        super(POLICY);
+        this.proposalRevision = proposalRevision;
+    }
+
+    /** The revision of the proposal that {@code write} approves; 0 if it is not an approval. */
+    static long proposalOf(Write write) {
+        return write.kind() instanceof ApprovalWrite approval ? approval.proposalRevision : 0;
+    }
+
+    @Override
+    Write withChanges(Write write, WriteContext context) {
+        VisibleState state = context.visible();
+        Proposal proposal = state.proposal(proposalRevision);
+        if (proposal == null || !state.holds(proposal)) {
+            throw new RevisionMismatch(proposal == null ? Outcome.WHOLE_STATE : proposal.names().get(0), state.revision());
+        }
+        String retired = proposal.retires();
+        if (retired != null) {
+            return new RetirementWrite(retired).withChanges(write, context);
+        }
+        ValueDecrypter values = new ValueDecrypter(context.encryption());
+        List<Change> changes = new ArrayList<>();
+        for (int i = 0; i < proposal.changes().size(); i++) {
+            Change change = proposal.changes().get(i);
+            Property part = Objects.requireNonNull(context.stored().find(proposal.stored().get(i)));
+            changes.add(new Change(change.name(), change.value() == null ? null : values.decrypt(part), Expectation.none()));
+        }
+        values.throwIfUnreadable();
+        changes.addAll(proposal.removal());
+        return write.changing(changes);
+    }
+
+    /** An approved retirement also removes tokens, which need no check. */
+    @Override
+    Stream<Change> checkedInternal(Write write) {
+        return write.internal().stream().filter(it -> !Token.isStored(it.name()));
+    }
+
+    @Override
+    Stream<Property> valueSources(PublishedState stored) {
+        return stored.properties().values().stream().filter(it -> it.revision() == proposalRevision);
+    }
+
+    @Override
+    StampedCommand encode(Write write, WriteContext context, CommandEncoder encoder) {
+        return encoder.transactionIfUnchanged(write, context);
+    }
+
+    @Override
+    String describe(Write write) {
+        return write.hasChanges() ? super.describe(write) : "approve proposal " + proposalRevision;
+    }
+
+    /** It is the same write if {@code revision} has ended the same proposal. */
+    @Override
+    @Nullable
+    CompletedWrite findInHistory(Write write, long revision, WriteContext context) {
+        VisibleState state = context.visible();
+        Proposal proposal = state.endedProposals().filter(it -> it.end().revision() == revision).map(Proposal.Ended::proposal)
+                .filter(it -> it.revision() == proposalRevision).findFirst().orElse(null);
+        if (proposal == null) {
+            return null;
+        }
+        Map<String, Outcome.Result> made = OutcomeDecoder.resultsInHistory(revision, state);
+        // The removal of an absent property is not in the history.
+        return CompletedWrite.repeated(revision,
+                proposal.changes().stream().map(Change::name).filter(it -> !InternalNames.contain(it))
+                        .map(it -> made.getOrDefault(it, new Outcome.Result(it, null, false))).toList());
+    }
+}

@@ -1,0 +1,66 @@
+package io.quarkiverse.raftconfig.writes;
+
+import static io.quarkiverse.raftconfig.writes.WriteRule.APPROVAL;
+import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+
+/** Cancels what is planned for one property. */
+public final class CancelPlanWrite extends WriteKind {
+    static final WritePolicy POLICY = WritePolicy.of(APPROVAL, PROPOSABLE);
+
+    private final String name;
+
+    /** @param name of the property */
+    public CancelPlanWrite(String name) {
+        super(POLICY);
+        this.name = name;
+    }
+
+    /** Needs no value, so a plan that this node can't decrypt can be cancelled too. */
+    @Override
+    Write withChanges(Write write, WriteContext context) {
+        Transaction cancelled = Plans.cancelled(context.stored(), name);
+        if (cancelled == null) {
+            throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND, "Nothing is planned for " + name);
+        }
+        return write.changing(cancelled.changes());
+    }
+
+    @Override
+    CompletedWrite result(Write write, Outcome outcome, WriteContext before, VisibleState after) {
+        return OutcomeDecoder.ofTransaction(write, (Outcome.Applied) outcome, before)
+                .cancelling(Stream.ofNullable(before.visible().planOf(name)).toList());
+    }
+
+    @Override
+    boolean isOutdated(Write write, Outcome outcome) {
+        return WriteErrors.isMismatchOfProperty(outcome);
+    }
+
+    /** It is the same write if {@code revision} has cancelled the plan of the same property, or has proposed that. */
+    @Override
+    @Nullable
+    CompletedWrite findInHistory(Write write, long revision, WriteContext context) {
+        VisibleState state = context.visible();
+        Proposal proposal = state.proposalMadeAt(revision);
+        if (proposal != null) {
+            return proposal.names().equals(List.of(name)) ? CompletedWrite.of(proposal, true) : null;
+        }
+        List<PlannedChange> cancelled = state.planEvents(revision).stream()
+                .filter(it -> it.type() == PlanEvent.Type.CANCELLED && it.plan().name().equals(name)).map(PlanEvent::plan)
+                .toList();
+        return cancelled.isEmpty() ? null : CompletedWrite.repeated(revision, List.of()).cancelling(cancelled);
+    }
+}

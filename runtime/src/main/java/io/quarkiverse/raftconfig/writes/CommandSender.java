@@ -1,0 +1,66 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+
+/**
+ * The last step of a write: sends its command to the leader, with encrypted secrets, and turns the outcome into the result.
+ *
+ * @param restart takes a write through all steps again
+ */
+record CommandSender(NodeCalls calls, CommandEncoder encoder, SecretWrites secrets, WriteContextReader reader,
+        RetryDetector retries,
+        Function<PendingWrite, CompletableFuture<CompletedWrite>> restart) {
+
+    CompletableFuture<CompletedWrite> encodeAndSend(PendingWrite pending, WriteContext context) {
+        return send(pending, encoder.encode(pending.write, context), context);
+    }
+
+    /** @param command with secrets in clear text */
+    CompletableFuture<CompletedWrite> send(PendingWrite pending, StampedCommand command, WriteContext context) {
+        Write write = pending.write;
+        CompletableFuture<? extends StampedCommand> encrypted = command instanceof Transaction transaction
+                ? secrets.encrypted(encoder.withBegunDurations(transaction, context.secretsIn(write)), write, context,
+                        pending.deadline)
+                : CompletableFuture.completedFuture(command);
+        CompletableFuture<Outcome> applied = encrypted
+                .thenCompose(encoded -> calls.proposingOnce(encoded, pending.deadline, pending::judged));
+        // The outcome arrives on the event loop. Only the result of a plain write is cheap enough to be computed there.
+        return applied.thenCompose(outcome -> write.isPlain() && outcome instanceof Outcome.Applied
+                ? complete(pending, command, outcome, context)
+                : applied.thenComposeAsync(same -> complete(pending, command, outcome, context), pending.others));
+    }
+
+    private CompletableFuture<CompletedWrite> complete(PendingWrite pending, StampedCommand command, Outcome outcome,
+            WriteContext context) {
+        Write write = pending.write;
+        if (outcome instanceof Outcome.KeyReused) {
+            // This node had not applied the first attempt when this one began. Now it has.
+            CompletedWrite first = retries.firstResult(write, reader.local());
+            return first == null ? CompletableFuture.failedFuture(WriteErrors.keyReused())
+                    : CompletableFuture.completedFuture(first);
+        } else if (mayRestart(write) && write.kind().isOutdated(write, outcome)) {
+            return restart.apply(pending);
+        }
+        WriteErrors.throwIfRejected(outcome, command);
+        if (outcome instanceof Outcome.Applied applied && !applied.succeeded() && write.transaction().compares().isEmpty()) {
+            // The caller has sent no compares, so the failed ones were added for a plan or a proposal.
+            throw WriteErrors.compareFailed((Transaction) command, applied);
+        }
+        pending.outcome = outcome;
+        PublishedState after = calls.node().state();
+        write.kind().committed(write, context.encryption(), after);
+        return CompletableFuture.completedFuture(OutcomeDecoder.decode(write, outcome, context, after.visible()));
+    }
+
+    /** A trial and an idempotency key can be used only once, and the command of a proposal does not depend on the state. */
+    private static boolean mayRestart(Write write) {
+        return write.trial() == null && write.transaction().idempotencyKey() == null && !write.is(Write.Option.PROPOSED);
+    }
+}

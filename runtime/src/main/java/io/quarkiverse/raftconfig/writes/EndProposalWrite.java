@@ -1,0 +1,34 @@
+package io.quarkiverse.raftconfig.writes;
+
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+
+/** Rejects or withdraws a proposal. No property changes, so it has no rules. */
+public final class EndProposalWrite extends WriteKind {
+    static final WritePolicy POLICY = WritePolicy.of();
+
+    private final long proposalRevision;
+
+    /** @param proposalRevision at which the proposal was made */
+    public EndProposalWrite(long proposalRevision) {
+        super(POLICY);
+        this.proposalRevision = proposalRevision;
+    }
+
+    @Override
+    Write withChanges(Write write, WriteContext context) {
+        VisibleState state = context.visible();
+        Proposal proposal = state.proposal(proposalRevision);
+        if (proposal == null) {
+            throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
+        }
+        return write.changing(proposal.removal());
+    }
+
+    @Override
+    String describe(Write write) {
+        return write.hasChanges() ? super.describe(write) : "end proposal " + proposalRevision;
+    }
+}

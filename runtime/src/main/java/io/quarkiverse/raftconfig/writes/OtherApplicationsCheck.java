@@ -1,0 +1,78 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
+import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
+import io.smallrye.mutiny.Uni;
+
+/** {@link WriteRule#OTHER_APPLICATIONS}: asks the other applications of the cluster whether they can use the new values. */
+record OtherApplicationsCheck(NodeCalls calls, WriteValidator validator, RuleStages rules) {
+
+    /** Asks them, and checks the rules that need their verdicts. */
+    <R> CompletableFuture<R> ask(PendingWrite pending, WriteContext context, Pipeline<R> next) {
+        Write write = pending.write;
+        if (!write.requires(WriteRule.OTHER_APPLICATIONS)) {
+            return next.run(pending, context);
+        }
+        return verdicts(write, context, pending.deadline).thenAccept(verdicts -> {
+            pending.judged(verdicts);
+            rules.check(pending, context, WriteRule.Stage.AFTER_VERDICTS);
+        }).thenAcceptBoth(startProblems(write, context, pending.deadline), (accepted, start) -> {
+            pending.startProblems = start.violations();
+            pending.judged(pending.verdicts.withGapsOf(start));
+        }).thenCompose(asked -> next.run(pending, context));
+    }
+
+    /**
+     * Whether the question about a transaction with compares needs the current state.
+     * <p>
+     * The applications check their next start with the branch that this node expects to run, and skip that check for an undo. A
+     * node that lags behind may be wrong about both. That does no harm if the transaction is not an undo, has only one branch,
+     * and this node expects that branch to run: then the check is at worst needless.
+     */
+    boolean needCurrentState(Write write, WriteContext local) {
+        Transaction transaction = write.transaction();
+        return !transaction.compares().isEmpty() && write.requires(WriteRule.OTHER_APPLICATIONS)
+                && calls.node() instanceof MemberNode member && member.knowsOtherBuilds()
+                && (UndoWrite.isUndoOrRollback(write, local) || !transaction.otherwise().isEmpty()
+                        || CheckRequests.comparesFail(transaction, local));
+    }
+
+    /** What {@link WriteRule#OTHER_APPLICATIONS} and {@link WriteRule#KNOWN_NAMES} would find. */
+    Uni<List<Violation>> problems(Write write, WriteContext context) {
+        return Uni.createFrom()
+                .completionStage(() -> verdicts(write.with(Write.Option.DRY_RUN), context, calls.deadline(write.timeout())))
+                .invoke(verdicts -> new UsageRules(validator, write, context, verdicts).checkKnown())
+                .replaceWith(List.<Violation> of())
+                .onFailure(Refused.class).recoverWithItem(Refused::violations);
+    }
+
+    private CompletableFuture<Verdicts> verdicts(Write write, WriteContext context, Deadline deadline) {
+        return CheckRequests.hidingOtherApplications(write,
+                calls.askingOthers(() -> CheckRequests.of(write, context, context.secretsIn(write)),
+                        write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline));
+    }
+
+    /** A return to an earlier state is allowed even if it prevents a start. Then the HTTP response has a warning. */
+    private CompletableFuture<Verdicts> startProblems(Write write, WriteContext context, Deadline deadline) {
+        boolean mayBeRollback = write.kind() instanceof RollbackWrite || write.kind() instanceof ApprovalWrite;
+        if (write.origin() != Write.Origin.HTTP || (!mayBeRollback && !UndoWrite.restoresState(write, context))) {
+            return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
+        }
+        CompletableFuture<Verdicts> ofOthers = calls.askingOthers(
+                () -> CheckRequests.ofStart(write, context, context.secretsIn(write)), false, true,
+                deadline);
+        List<Violation> own = new NextStartRule(validator.values()).problems(write, context);
+        return ofOthers.handle((verdicts, failure) -> failure != null && failure.getCause() instanceof Refused refused
+                ? Verdicts.NOT_ASKED.alsoRejected(refused.violations())
+                : failure == null ? verdicts : Verdicts.NOT_ASKED).thenApply(verdicts -> verdicts.alsoRejected(own));
+    }
+}

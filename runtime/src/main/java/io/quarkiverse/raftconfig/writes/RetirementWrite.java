@@ -1,0 +1,69 @@
+package io.quarkiverse.raftconfig.writes;
+
+import static io.quarkiverse.raftconfig.writes.WriteRule.APPROVAL;
+import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+
+/** Removes an application: its properties, plans, proposals and tokens. Its history stays. */
+public final class RetirementWrite extends WriteKind {
+    static final WritePolicy POLICY = WritePolicy.of(APPROVAL, PROPOSABLE);
+
+    private final String application;
+
+    public RetirementWrite(String application) {
+        super(POLICY);
+        this.application = application;
+    }
+
+    /** A proposal that also has the names of others stays. */
+    @Override
+    Write withChanges(Write write, WriteContext context) {
+        PublishedState state = context.stored();
+        String prefix = Name.withProfile(application, "");
+        List<Change> changes = new ArrayList<>();
+        state.properties().keySet().stream().filter(name -> Plans.nameOf(name).startsWith(prefix))
+                .forEach(name -> changes.add(new Change(name, null, Expectation.none())));
+        Proposal.in(state).stream().filter(it -> it.isBelow(prefix)).forEach(it -> changes.addAll(it.removal()));
+        Token.in(state).stream().filter(it -> it.scope().application().equals(application))
+                .forEach(it -> changes.add(it.withdrawal()));
+        if (changes.isEmpty()) {
+            throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND, "The store has nothing of the application " + application);
+        }
+        return write.changing(changes);
+    }
+
+    /** The removal of tokens and proposals needs no check or approval. */
+    @Override
+    Stream<Change> checkedInternal(Write write) {
+        return write.internal().stream().filter(it -> Plans.isPlan(it.name()));
+    }
+
+    @Override
+    Transaction encodeProposal(Write write) {
+        return Proposal
+                .retiring(write.transaction().with(Stream.concat(write.changes(), checkedInternal(write)).toList(), List.of()));
+    }
+
+    @Override
+    int proposalFeatureLevel() {
+        return FeatureLevel.RETIREMENTS;
+    }
+
+    @Override
+    String describe(Write write) {
+        return "retire the application " + application;
+    }
+}

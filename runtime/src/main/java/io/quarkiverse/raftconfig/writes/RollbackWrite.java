@@ -1,0 +1,202 @@
+package io.quarkiverse.raftconfig.writes;
+
+import static io.quarkiverse.raftconfig.writes.WriteRule.APPROVAL;
+import static io.quarkiverse.raftconfig.writes.WriteRule.CHECKED;
+import static io.quarkiverse.raftconfig.writes.WriteRule.IF_MATCH;
+import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.READABLE_SECRETS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.RIGHTS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.TYPES;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+
+/** Returns the properties below a prefix, and their plans, to an earlier revision. */
+public final class RollbackWrite extends WriteKind {
+    static final WritePolicy POLICY = WritePolicy.of(SIZE, TYPES, IF_MATCH, RIGHTS, APPROVAL, PROPOSABLE, OTHER_APPLICATIONS,
+            READABLE_SECRETS, CHECKED);
+
+    private final long toRevision;
+    private final String prefix;
+
+    /** @param prefix the beginning of the names; empty for all */
+    public RollbackWrite(long toRevision, String prefix) {
+        super(POLICY);
+        this.toRevision = toRevision;
+        this.prefix = prefix;
+    }
+
+    /** Without proposals: a rollback neither ends open ones nor brings others back. */
+    @Override
+    Write withChanges(Write write, WriteContext context) {
+        PublishedState state = context.stored();
+        if (toRevision > state.revision()) {
+            throw write.origin() != Write.Origin.HTTP ? new RevisionMismatch(Outcome.WHOLE_STATE, state.revision())
+                    : new RejectedWrite(RejectedWrite.Reason.NOT_FOUND,
+                            "There is no revision " + toRevision + " yet. The newest is " + state.revision());
+        }
+        // A value that follows an end comes from its plan, and only the name of the plan decrypts it.
+        Map<String, Property> sources = new HashMap<>();
+        state.back(toRevision, prefix, Clocks.NOTHING_IS_OVER).stream().map(PropertyChange::after)
+                .filter(it -> it != null && EncryptedValue.isEncrypted(it.value()))
+                .sorted(Comparator.comparing(it -> Plans.isPlan(it.name()))).forEach(it -> sources.put(it.value(), it));
+        List<Change> changes = new ArrayList<>();
+        ValueDecrypter values = new ValueDecrypter(context.encryption());
+        for (PropertyChange change : storedChanges(context)) {
+            Property then = change.after();
+            if (!Proposal.isStored(change.name())) {
+                String value = then == null ? null
+                        : values.decrypt(sources.getOrDefault(then.value(), then));
+                // People must not undo a change that was approved just now.
+                changes.add(new Change(change.name(), value,
+                        write.origin() == Write.Origin.HTTP ? context.unchanged(change.name()) : Expectation.none()));
+            }
+        }
+        values.throwIfUnreadable();
+        return write.changing(changes);
+    }
+
+    /** With internal names, and with the values as they were stored. */
+    Collection<PropertyChange> storedChanges(WriteContext context) {
+        return context.stored().back(toRevision, prefix, context.now());
+    }
+
+    @Override
+    Stream<Property> valueSources(PublishedState stored) {
+        return stored.back(toRevision, prefix, Clocks.NOTHING_IS_OVER).stream().map(PropertyChange::after)
+                .filter(Objects::nonNull);
+    }
+
+    /**
+     * A {@link Rollback} lets the state find the changes when it applies the command. Where approvals are required, that could
+     * remove a proposal that is made just now, or let one person undo what two have just approved. Then a transaction with the
+     * checked changes is sent.
+     */
+    @Override
+    StampedCommand encode(Write write, WriteContext context, CommandEncoder encoder) {
+        boolean meetsApprovals = context.encryption().names().haveApprovals()
+                && (write.origin() == Write.Origin.HTTP || Proposal.areBelow(prefix));
+        return meetsApprovals || needsTransaction(context.stored()) ? encoder.transaction(write, context)
+                : command(write.transaction());
+    }
+
+    /** Whether a {@link Rollback} would restore or end proposals, or give a property a value that is encrypted for a plan. */
+    boolean needsTransaction(PublishedState state) {
+        return state.back(toRevision, prefix, Clocks.NOTHING_IS_OVER).stream()
+                .anyMatch(it -> Proposal.isStored(it.name())
+                        || (Plans.isPlan(it.name()) && it.after() != null && EncryptedValue.isEncrypted(it.after().value())));
+    }
+
+    private Rollback command(Transaction asked) {
+        return new Rollback(asked.by(), asked.comment(), asked.idempotencyKey(), toRevision, prefix)
+                .expecting(asked.expectedRevision());
+    }
+
+    @Override
+    void committed(Write write, Encryption encryption, PublishedState after) {
+        if (!write.is(Write.Option.PROPOSED)) {
+            encryption.broughtBack("a rollback", after);
+        }
+    }
+
+    @Override
+    CompletedWrite result(Write write, Outcome outcome, WriteContext before, VisibleState after) {
+        Outcome.RolledBack done = outcome instanceof Outcome.Applied applied
+                ? new Outcome.RolledBack(applied.revision(), write.concerned().findAny().isPresent(), applied.repeated())
+                : (Outcome.RolledBack) outcome;
+        if (!write.is(Write.Option.DRY_RUN)) {
+            return resultOf(done, after);
+        }
+        List<PropertyChange> changes = List.copyOf(storedChanges(before));
+        Revision preview = new Revision(done.revision(), "", before.now().wall(), null, changes);
+        return CompletedWrite.of(done, InternalNames.without(changes), PlanEvent.in(preview, before.now().logMillis()));
+    }
+
+    private static CompletedWrite resultOf(Outcome.RolledBack outcome, VisibleState after) {
+        Revision made = outcome.revision() < after.oldestRevision() ? null : after.findRevision(outcome.revision());
+        return CompletedWrite.of(outcome, !outcome.changed() ? List.of() : made == null ? null : made.changes(),
+                outcome.changed() && made != null ? after.planEvents(outcome.revision()) : List.of());
+    }
+
+    @Override
+    String describe(Write write) {
+        return "roll back " + (prefix.isEmpty() ? "all properties" : PropertyName.printable(prefix) + "*") + " to revision "
+                + toRevision;
+    }
+
+    @Override
+    boolean isOutdated(Write write, Outcome outcome) {
+        return WriteErrors.isMismatchOfProperty(outcome);
+    }
+
+    /** The first attempt was a transaction without changes if it had nothing to do. */
+    @Override
+    List<? extends StampedCommand> firstCommands(Write write, long revision, WriteContext context, RetryDetector retries) {
+        return List.of(command(write.transaction()), write.transaction().with(List.of(), List.of()));
+    }
+
+    /** A rollback that was sent as a transaction is the same if it has left the properties as they were at that revision. */
+    @Override
+    @Nullable
+    CompletedWrite findInHistory(Write write, long revision, WriteContext context) {
+        ClearState state = context.clear();
+        CompletedWrite made = resultOf(new Outcome.RolledBack(revision, true, true), context.visible());
+        if (toRevision >= revision) {
+            return null;
+        } else if (revision < state.oldestRevision()) {
+            // Nothing is left to compare. With approvals, most rollbacks are transactions.
+            return context.encryption().names().haveApprovals() ? made : null;
+        }
+        Proposal proposal = context.visible().proposalMadeAt(revision);
+        // The holder of a token lacks the revisions of other applications.
+        List<PropertyChange> changes = Optional.ofNullable(state.findRevision(revision)).map(Revision::changes)
+                .orElse(List.of());
+        List<String> names = proposal != null ? proposal.names()
+                : Stream.concat(changes.stream().map(PropertyChange::name),
+                        state.planEvents(revision).stream().map(it -> it.plan().name())).toList();
+        if (names.isEmpty() || !names.stream().allMatch(it -> it.startsWith(prefix))) {
+            return null;
+        } else if (proposal != null) {
+            return CompletedWrite.of(proposal, true);
+        } else if (!state.reaches(toRevision)) {
+            return context.encryption().names().haveApprovals() ? made : null;
+        }
+        ConfigTable afterEnds = state.lastingAt(toRevision);
+        return state.diff(toRevision, revision, prefix).stream().allMatch(it -> afterEnds.get(it.name())
+                .map(Property::value).equals(Optional.ofNullable(it.after()).map(Property::value))) ? made : null;
+    }
+}

@@ -1,0 +1,41 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.Refused.Violation;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+
+/** Decrypts the stored values that a write brings back, and collects those that this node can't decrypt. */
+final class ValueDecrypter {
+    private static final int VIOLATIONS_MAX = 20;
+
+    private final Encryption encryption;
+    private final List<Violation> unreadable = new ArrayList<>();
+
+    ValueDecrypter(Encryption encryption) {
+        this.encryption = encryption;
+    }
+
+    /** The value in clear text; null if this node can't decrypt it. */
+    @Nullable
+    String decrypt(Property stored) {
+        Property clear = encryption.clear(stored);
+        if (clear == null && unreadable.size() < VIOLATIONS_MAX) {
+            unreadable.add(new Violation(PropertyName.printable(InternalNames.propertyOf(stored.name())),
+                    encryption.whyUnreadable(stored.value())));
+        }
+        return clear == null ? null : clear.value();
+    }
+
+    /** @throws Refused if a value could not be decrypted */
+    void throwIfUnreadable() {
+        WriteErrors.refuse(unreadable);
+    }
+}

@@ -1,0 +1,119 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+
+/**
+ * What a {@link Write} does. Each kind has its own rules, changes, command, result, and way to recognize a retry. Immutable.
+ * <p>
+ * The steps of the {@link Writer} call these methods. A rule that makes an exception for one kind names that kind itself.
+ */
+public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite, RestoreWrite, ApprovalWrite,
+        EndProposalWrite, CancelPlanWrite, RetirementWrite {
+    private final WritePolicy policy;
+
+    WriteKind(WritePolicy policy) {
+        this.policy = policy;
+    }
+
+    final WritePolicy policy() {
+        return policy;
+    }
+
+    // Its changes.
+
+    /** Whether the caller lists the changes. Otherwise {@link #withChanges} computes them. */
+    final boolean listsChanges() {
+        return this instanceof ListedChangesWrite;
+    }
+
+    /** Whether {@link #withChanges} needs the current state. */
+    boolean computesChangesFromState() {
+        return !listsChanges();
+    }
+
+    /** The same write, with the changes that it makes in {@code context}. */
+    abstract Write withChanges(Write write, WriteContext context);
+
+    /** Those of {@link Write#internal} that the rules check. */
+    Stream<Change> checkedInternal(Write write) {
+        return write.internal().stream();
+    }
+
+    /** The stored properties from which it takes its values. A value that is encrypted there stays secret. */
+    Stream<Property> valueSources(PublishedState stored) {
+        return Stream.empty();
+    }
+
+    // Its command and result.
+
+    /** Whether the write succeeds without a command. */
+    boolean sendsNothing(Write write) {
+        return false;
+    }
+
+    /** The command that makes the changes, or plans them. */
+    StampedCommand encode(Write write, WriteContext context, CommandEncoder encoder) {
+        return encoder.transaction(write, context);
+    }
+
+    /** The command that stores the write as a proposal. It does not depend on the state. */
+    Transaction encodeProposal(Write write) {
+        return CommandEncoder.proposal(write);
+    }
+
+    /** The feature level at which all members can read {@link #encodeProposal}. */
+    int proposalFeatureLevel() {
+        return FeatureLevel.PROPOSALS;
+    }
+
+    /** Called when this node has applied the command. Not called for a dry run or a retry. */
+    void committed(Write write, Encryption encryption, PublishedState after) {
+    }
+
+    /** As {@link OutcomeDecoder#decode}, for a write that has not become a proposal. */
+    CompletedWrite result(Write write, Outcome outcome, WriteContext before, VisibleState after) {
+        Outcome.Applied applied = (Outcome.Applied) outcome;
+        return OutcomeDecoder.ofTransaction(write, applied, before)
+                .cancelling(OutcomeDecoder.cancelledPlans(write, applied, before, after));
+    }
+
+    /** For the audit log: with names, but without values. */
+    String describe(Write write) {
+        return AuditLog.describeChanges(write);
+    }
+
+    // Its retries.
+
+    /** Whether the command has failed only because the state has changed since it was encoded, so it may be encoded again. */
+    boolean isOutdated(Write write, Outcome outcome) {
+        return false;
+    }
+
+    /**
+     * The commands that the first attempt may have sent, if {@code write} is a retry. Empty if they can't be encoded again.
+     *
+     * @param revision that the idempotency key has made
+     */
+    List<? extends StampedCommand> firstCommands(Write write, long revision, WriteContext context, RetryDetector retries) {
+        return List.of();
+    }
+
+    /** The result of the first attempt, if the history shows that {@code revision} is the same write; otherwise null. */
+    @Nullable
+    CompletedWrite findInHistory(Write write, long revision, WriteContext context) {
+        return null;
+    }
+}
