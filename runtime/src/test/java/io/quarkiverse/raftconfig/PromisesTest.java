@@ -101,8 +101,8 @@ class PromisesTest {
 
     @Test
     void theCommandLine() throws IOException {
-        addMatches("tool/Arguments.java", "\"(\\w+)\".equals\\(name\\)", "command: ");
-        addMatches("tool/Arguments.java", "case \"(--[a-z-]+)\"", "option: ");
+        addMatches("tool/ToolArguments.java", "\"(\\w+)\".equals\\(name\\)", "command: ");
+        addMatches("tool/ToolArguments.java", "case \"(--[a-z-]+)\"", "option: ");
         addMatches("tool/RaftConfigTool.java", "static final int (\\w+ = \\d+);", "exit code: ");
         assertKept("command-line.txt");
     }

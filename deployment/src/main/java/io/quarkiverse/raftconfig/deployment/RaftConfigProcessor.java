@@ -17,9 +17,9 @@ import io.quarkiverse.raftconfig.health.RaftConfigLivenessCheck;
 import io.quarkiverse.raftconfig.health.RaftConfigReadinessCheck;
 import io.quarkiverse.raftconfig.health.RaftConfigStartupCheck;
 import io.quarkiverse.raftconfig.health.RaftConfigStoreCheck;
-import io.quarkiverse.raftconfig.health.ReadinessJudge;
+import io.quarkiverse.raftconfig.health.ReadinessTrialProbe;
 import io.quarkiverse.raftconfig.runtime.ConfigEvents;
-import io.quarkiverse.raftconfig.runtime.PlannedChanges;
+import io.quarkiverse.raftconfig.runtime.PlannedChangeLifecycle;
 import io.quarkiverse.raftconfig.runtime.RaftConfigBuilder;
 import io.quarkiverse.raftconfig.runtime.RaftConfigProducers;
 import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
@@ -118,7 +118,8 @@ public final class RaftConfigProcessor {
     @Consume(LoggingSetupBuildItem.class) // Replicated log levels come after those that Quarkus sets.
     ShutdownListenerBuildItem configurationIsComplete(RaftConfigRecorder recorder, ValidationPhaseBuildItem beans,
             CombinedIndexBuildItem index, SchemaBuildItem schema) {
-        recorder.loginReads(new LoginNames(index.getIndex(), beans.getContext().beans().collect(), schema.declarations).find());
+        recorder.loginReads(
+                new SecurityBeanProperties(index.getIndex(), beans.getContext().beans().collect(), schema.declarations).find());
         recorder.configurationIsComplete();
         LiveValueProcessor.livePoints(beans).forEach(it -> recorder.liveValue(it.value("name").asString(),
                 it.value("type").asString(), it.value("mapping").asBoolean(), it.value("defaultValue").asString()));
@@ -129,7 +130,7 @@ public final class RaftConfigProcessor {
     @BuildStep
     AdditionalBeanBuildItem beans() {
         return AdditionalBeanBuildItem.builder().setUnremovable()
-                .addBeanClasses(RaftConfigProducers.class, ConfigEvents.class, PlannedChanges.class).build();
+                .addBeanClasses(RaftConfigProducers.class, ConfigEvents.class, PlannedChangeLifecycle.class).build();
     }
 
     /** Keeps the bean that identifies callers. It only exists with a security extension. */
@@ -187,21 +188,24 @@ public final class RaftConfigProcessor {
 
     /** During a trial, an instance asks for its own readiness. */
     @BuildStep
-    void readinessJudge(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
+    void readinessProbe(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
         if (capabilities.isPresent(Capability.SMALLRYE_HEALTH)) {
-            beans.produce(AdditionalBeanBuildItem.unremovableOf(ReadinessJudge.class));
+            beans.produce(AdditionalBeanBuildItem.unremovableOf(ReadinessTrialProbe.class));
         }
     }
 
     /** By their names: these classes can't be loaded without their extension. */
     @BuildStep
     void extensionStarts(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
-        Stream<String> byCapability = Map.of(Capability.SCHEDULER, "SchedulerStart", Capability.SMALLRYE_FAULT_TOLERANCE,
-                "FaultToleranceStart", Capability.AGROAL, "AgroalStart").entrySet().stream()
+        Stream<String> byCapability = Map
+                .of(Capability.SCHEDULER, "SchedulerConfigValidator", Capability.SMALLRYE_FAULT_TOLERANCE,
+                        "FaultToleranceConfigValidator", Capability.AGROAL, "AgroalConfigValidator")
+                .entrySet().stream()
                 .filter(it -> capabilities.isPresent(it.getKey())).map(Map.Entry::getValue);
-        Stream<String> byClass = Map.of("io.vertx.sqlclient.SqlConnectOptions", "ReactivePoolsStart",
-                "org.apache.kafka.common.utils.Utils", "KafkaStart", "com.mongodb.ConnectionString", "MongoStart",
-                "io.smallrye.stork.utils.StorkAddressUtils", "StorkStart").entrySet().stream()
+        Stream<String> byClass = Map.of("io.vertx.sqlclient.SqlConnectOptions", "ReactivePoolConfigValidator",
+                "org.apache.kafka.common.utils.Utils", "KafkaConfigValidator", "com.mongodb.ConnectionString",
+                "MongoConfigValidator",
+                "io.smallrye.stork.utils.StorkAddressUtils", "StorkConfigValidator").entrySet().stream()
                 .filter(it -> QuarkusClassLoader.isClassPresentAtRuntime(it.getKey()))
                 .map(Map.Entry::getValue);
         Stream.concat(byCapability, byClass).sorted()

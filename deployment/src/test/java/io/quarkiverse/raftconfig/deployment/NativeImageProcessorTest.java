@@ -31,12 +31,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.LiveValue;
-import io.quarkiverse.raftconfig.generation.Generation;
+import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
-import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
+import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.quarkus.builder.BuildContext;
 import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
 import io.quarkus.deployment.builditem.nativeimage.NativeImageResourceBuildItem;
@@ -95,7 +95,7 @@ class NativeImageProcessorTest {
             }
         };
         Schema schema = Schema.of(application);
-        DeclaredValues values = new DeclaredValues(schema, config, ConfigRecipe.PLAIN, validator, application);
+        DeclaredValues values = new DeclaredValues(schema, config, ConfigBuilderSettings.PLAIN, validator, application);
 
         // when each declared property is described, and gets a number
         for (Declaration declaration : schema.declarations()) {
@@ -113,7 +113,7 @@ class NativeImageProcessorTest {
     void theMembersThatTheValidatorNeedsAreRegistered() throws Exception {
         assertThat(registered()).contains("fields of " + Fields.class.getName(), "fields of " + Limits.class.getName())
                 .containsAll(names(Shop.class, Named.class, Listed.class, Fee.class,
-                        Generation.CURRENT.implementation(Shop.class), Generation.CURRENT.implementation(Fee.class)));
+                        QuarkusCompat.CURRENT.implementation(Shop.class), QuarkusCompat.CURRENT.implementation(Fee.class)));
     }
 
     @Test

@@ -44,7 +44,7 @@ class WithoutHttpTest {
         Object loaded = ManagementFactory.getPlatformMBeanServer().invoke(
                 new ObjectName("com.sun.management:type=DiagnosticCommand"), "vmClassHierarchy",
                 new Object[] { new String[0] }, new String[] { String[].class.getName() });
-        assertThat(loaded.toString()).contains("io.quarkiverse.raftconfig.cluster.ports.WorkTimes")
+        assertThat(loaded.toString()).contains("io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics")
                 .doesNotContain("WriteSpans");
     }
 

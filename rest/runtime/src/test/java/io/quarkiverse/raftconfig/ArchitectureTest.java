@@ -33,12 +33,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 
 /** Dependencies between packages. Each package names what it may import; what is not named is forbidden. */
 class ArchitectureTest {
@@ -51,7 +51,7 @@ class ArchitectureTest {
     private static final List<String> GROUPS = List.of("raft", "properties", "cluster", "writes", "runtime");
 
     /** Beside the groups. Users name classes of {@code health} and {@code tool}, so these can't move into one. */
-    private static final List<String> OTHERS = List.of("", "generation", "log", "health", "tool", "rest");
+    private static final List<String> OTHERS = List.of("", "compat", "log", "health", "tool", "rest");
 
     private static final String MICROPROFILE_CONFIG = "org.eclipse.microprofile.config..";
     private static final String SMALLRYE_CONFIG = "io.smallrye.config..";
@@ -59,7 +59,7 @@ class ArchitectureTest {
     private static final String VALIDATION = "jakarta.validation..";
 
     /** What Quarkus 3 and 4 need different code for. */
-    private static final String[] GENERATIONS = { ours("generation"), ours("rest.generation") };
+    private static final String[] COMPAT = { ours("compat"), ours("rest.compat") };
 
     /** By package, what it may import besides itself and {@link #EVERYWHERE}. */
     private static final Map<String, List<String>> ARROWS = arrows();
@@ -95,7 +95,7 @@ class ArchitectureTest {
                         "cluster.node.trial", "cluster.follow", "cluster.trial", "cluster.ask", "cluster.ask.model"));
         arrows.put(".cluster.disk", List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), "org.mapdb..", "kotlin..",
                 "org.jboss.logging.."));
-        arrows.put(".generation", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression..",
+        arrows.put(".compat", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression..",
                 "io.quarkus.arc", "io.quarkus.arc.runtime"));
         arrows.put(".cluster.wire.tls",
                 List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("properties.state"), "io.vertx.core..",
@@ -103,7 +103,7 @@ class ArchitectureTest {
                         "javax.net.ssl..", "javax.security.auth..", "javax.crypto..", "io.quarkus.tls.runtime.config",
                         "org.jboss.logging.."));
         arrows.put(".cluster.wire",
-                List.of(ours("cluster.wire.tls"), ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("generation"),
+                List.of(ours("cluster.wire.tls"), ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("compat"),
                         "io.vertx..",
                         "io.netty..",
                         "javax.net.ssl..", "javax.crypto..", "org.jboss.logging.."));
@@ -122,12 +122,12 @@ class ArchitectureTest {
                 with(and(node, "cluster.node", "cluster.node.call", "properties.secrets", "writes"), MUTINY));
         arrows.put(".runtime.source",
                 List.of(ROOT, ours("properties.name"), ours("properties.state"), ours("cluster.ports"), ours("writes.client"),
-                        ours("generation"), SMALLRYE_CONFIG,
+                        ours("compat"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, "jakarta.annotation..", "org.pcollections..", "org.jboss.logmanager.."));
         arrows.put(".runtime.schema",
                 List.of(ROOT, ours("properties.name"), ours("runtime.source"), ours("properties.state"),
                         ours("cluster.ask.model"),
-                        ours("generation"), SMALLRYE_CONFIG,
+                        ours("compat"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, VALIDATION,
                         "io.smallrye.common.net..", "org.pcollections..", "io.smallrye.common.expression..",
                         "io.quarkus.arc.impl..", "io.quarkus.runtime"));
@@ -151,7 +151,7 @@ class ArchitectureTest {
                         MUTINY, "io.quarkus.cache..",
                         SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                         "org.eclipse.microprofile.rest.client..", "org.eclipse.microprofile.faulttolerance..", "io.quarkus.arc",
-                        ours("generation"), "jakarta..", "io.quarkus.scheduler..",
+                        ours("compat"), "jakarta..", "io.quarkus.scheduler..",
                         "com.cronutils..",
                         "io.quarkus.smallrye.faulttolerance..", "io.smallrye.faulttolerance..", "io.quarkus.agroal..",
                         "io.agroal..", "io.quarkus.credentials", "io.vertx.sqlclient", "org.apache.kafka.common.utils",
@@ -162,19 +162,19 @@ class ArchitectureTest {
                         "io.quarkus.tls.runtime.config"),
                         "raft", "raft.codec", "properties.name", "properties.state", "cluster.ports", "properties.secrets",
                         "writes", "runtime.source", "cluster.wire", "cluster.wire.tls"));
-        arrows.put(".rest.generation", List.of("io.vertx.core..", "io.vertx.ext.web..", "io.netty.channel.."));
+        arrows.put(".rest.compat", List.of("io.vertx.core..", "io.vertx.ext.web..", "io.netty.channel.."));
         List<String> http = List.of(ROOT, ours("properties.name"), ours("writes.client"), ours("writes"), ours("raft"),
                 ours("properties.state"), MUTINY,
                 "jakarta.ws.rs..",
                 "io.vertx.core..",
                 "io.vertx.ext.web..", "com.fasterxml.jackson..");
         arrows.put(".rest.http",
-                with(and(http, "cluster.node", "cluster.ports", "runtime.source", "rest.generation"), "jakarta.inject.."));
+                with(and(http, "cluster.node", "cluster.ports", "runtime.source", "rest.compat"), "jakarta.inject.."));
         arrows.put(".rest.access", with(and(http, "rest.http"), MICROPROFILE_CONFIG, "jakarta.inject..",
                 // Who calls: only Quarkus knows.
                 "io.quarkus.security..", "io.quarkus.vertx.http.runtime.security.."));
         arrows.put(".rest.files", with(and(http, "rest.http"), "org.yaml.snakeyaml.."));
-        arrows.put(".rest.stream", and(http, "rest.http", "rest.access", "rest.generation"));
+        arrows.put(".rest.stream", and(http, "rest.http", "rest.access", "rest.compat"));
         arrows.put(".rest.spring", and(http, "rest.http", "rest.access", "runtime.source"));
         arrows.put(".rest.cluster",
                 and(http, "rest.http", "rest.access", "cluster.node", "cluster.node.trial", "cluster.ports", "cluster.follow",
@@ -189,7 +189,7 @@ class ArchitectureTest {
         arrows.put(".rest.applications", and(properties, "rest.properties", "rest.cluster", "raft.codec"));
         arrows.put(".rest",
                 with(and(properties, "rest.properties", "rest.imports", "rest.applications", "rest.files", "rest.stream",
-                        "rest.spring", "rest.cluster", "rest.generation"),
+                        "rest.spring", "rest.cluster", "rest.compat"),
                         MICROPROFILE_CONFIG, "jakarta.inject..", "jakarta.annotation.."));
         arrows.put(".health",
                 List.of(ours("cluster.node"), ours("cluster.ports"), ours("raft"), ours("cluster.trial"),
@@ -239,9 +239,9 @@ class ArchitectureTest {
                 ROOT + ".cluster.wire.VertxLoop",
                 ROOT + ".writes.client.BlockingConfigStore", ROOT + ".writes.client.BlockingWatch",
                 ROOT + ".cluster.disk.JournaledVolume",
-                ROOT + ".runtime.live.ConfigContext",
+                ROOT + ".runtime.live.ConfigScopeContext",
                 // It interrupts a thread of its own, which runs a constructor of the application.
-                ROOT + ".runtime.live.Round");
+                ROOT + ".runtime.live.ReloadCycle");
 
         // then nobody else interrupts a thread, and nobody all threads of a pool
         List<String> calls = new ArrayList<>();
@@ -308,7 +308,7 @@ class ArchitectureTest {
                 .check(MAIN);
     }
 
-    /** They get a {@link VisibleState} or a {@link SeenState}, which have no names of plans and proposals. */
+    /** They get a {@link ClientVisibleState} or a {@link StateWithTrial}, which have no names of plans and proposals. */
     @Test
     void nothingThatFacesClientsOrTheApplicationReadsTheStoredState() {
         Set<String> withoutNames = Set.of("visible", "revision", "repairs", "sizeBytes");
@@ -328,7 +328,7 @@ class ArchitectureTest {
     @Test
     void theHttpApiHasNoSecretsInClearText() {
         noClasses().that().resideInAPackage(ours("rest..")).should().dependOnClassesThat()
-                .belongToAnyOf(ClearState.class, SeenState.class).check(MAIN);
+                .belongToAnyOf(DecryptedState.class, StateWithTrial.class).check(MAIN);
     }
 
     @Test
@@ -345,7 +345,7 @@ class ArchitectureTest {
     /** They differ between Quarkus 3 and 4. */
     @Test
     void onlyTheGenerationsKnowTheInsidesOfVertx() {
-        noClasses().that().resideOutsideOfPackages(GENERATIONS)
+        noClasses().that().resideOutsideOfPackages(COMPAT)
                 .should().dependOnClassesThat(insidesOfVertx()).check(MAIN);
     }
 
@@ -390,15 +390,15 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder("AllowedValues", "CheckedTypes", "Constraints", "Conversion", "MappingGroup",
                         "ValueType",
                         // Quarkus registers the interfaces of REST clients.
-                        "Calls",
+                        "CallsInProgress",
                         // Their build steps register these resources.
-                        "Schema", "Console", "StayingBeans",
+                        "Schema", "Console", "NonReloadableBeans",
                         // LiveJobsProcessor registers these members.
-                        "SchedulerInsides",
+                        "SchedulerInternals",
                         // In static initializers.
-                        "Generation", "HttpInsides", "MapDbLibrary", "Quarkus3", "Route",
+                        "QuarkusCompat", "HttpInternals", "MapDbAvailability", "Quarkus3Compat", "Route",
                         // The class that SmallRye Config has generated for a mapping, and one with a constant name.
-                        "Quarkus4");
+                        "Quarkus4Compat");
     }
 
     @Test

@@ -26,6 +26,6 @@ public class RaftConfigReadinessCheck implements HealthCheck {
             case STATE -> "this node has values";
             case ONCE -> "this node has had its values once";
         };
-        return HealthData.response(checks, health, status, new Reasons(health, status).notReady());
+        return HealthData.response(checks, health, status, new DownReasons(health, status).notReady());
     }
 }

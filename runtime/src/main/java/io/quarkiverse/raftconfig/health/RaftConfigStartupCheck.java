@@ -22,6 +22,6 @@ public class RaftConfigStartupCheck implements HealthCheck {
     public HealthCheckResponse call() {
         NodeStatus status = health.status();
         return HealthData.response("this node has its first values", health, status,
-                new Reasons(health, status).notStarted());
+                new DownReasons(health, status).notStarted());
     }
 }

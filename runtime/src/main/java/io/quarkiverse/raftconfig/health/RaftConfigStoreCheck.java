@@ -25,6 +25,6 @@ public class RaftConfigStoreCheck implements HealthCheck {
     @Override
     public HealthCheckResponse call() {
         NodeStatus status = health.status();
-        return HealthData.response(CHECKS, health, status, new Reasons(health, status).notCurrent());
+        return HealthData.response(CHECKS, health, status, new DownReasons(health, status).notCurrent());
     }
 }

@@ -19,8 +19,8 @@ import io.quarkiverse.raftconfig.OnProperty;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
 
 /**
@@ -33,11 +33,11 @@ final class ChangeNotifier {
     private final BooleanSupplier ended;
     private final CoalescingTask task;
     /** The observers know this state. */
-    private SeenState notified;
-    private volatile SeenState newest;
+    private StateWithTrial notified;
+    private volatile StateWithTrial newest;
 
     /** @param ended whether the application is stopping, so that no observer is called any more */
-    ChangeNotifier(ObserverGroup<ConfigChanged> observers, ApplicationView view, SeenState notified, Executor workers,
+    ChangeNotifier(ObserverGroup<ConfigChanged> observers, ApplicationView view, StateWithTrial notified, Executor workers,
             BooleanSupplier ended) {
         this.observers = observers;
         this.view = view;
@@ -52,15 +52,15 @@ final class ChangeNotifier {
      *
      * @param state the state that readers of the configuration see now
      */
-    synchronized void update(SeenState state) {
+    synchronized void update(StateWithTrial state) {
         if (newest.version().isBefore(state.version())) {
             newest = state;
-            Loop.unlessStopped(task::request);
+            NodeEventLoop.unlessStopped(task::request);
         }
     }
 
     private void notifyObservers() {
-        SeenState now = newest;
+        StateWithTrial now = newest;
         // The history does not show the end of a value that this node could not decrypt.
         if (now.version().replaced() == notified.version().replaced() && now.committed().reaches(notified.revision())
                 && now.committed().unreadable().containsAll(notified.committed().unreadable())) {
@@ -77,7 +77,7 @@ final class ChangeNotifier {
     }
 
     /** The history shows a value that this node can't decrypt as a removal, but the application keeps its last value. */
-    private static Revision withoutUnreadable(Revision revision, SeenState now) {
+    private static Revision withoutUnreadable(Revision revision, StateWithTrial now) {
         Set<String> unreadable = now.committed().unreadable();
         return unreadable.isEmpty() ? revision
                 : new Revision(revision.revision(), revision.by(), revision.at(), revision.comment(),
@@ -110,7 +110,7 @@ final class ChangeNotifier {
                 .changes().stream().anyMatch(change -> matches.test(change.name(), text)));
     }
 
-    private static List<PropertyChange> difference(SeenState before, SeenState after) {
+    private static List<PropertyChange> difference(StateWithTrial before, StateWithTrial after) {
         SortedSet<String> names = new TreeSet<>(before.properties().keySet());
         names.addAll(after.properties().keySet());
         return names.stream().filter(name -> !Objects.equals(before.find(name), after.find(name)))

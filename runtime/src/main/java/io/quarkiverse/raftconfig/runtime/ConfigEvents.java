@@ -17,10 +17,10 @@ import io.quarkiverse.raftconfig.ConfigChanged;
 import io.quarkiverse.raftconfig.LeadershipChanged;
 import io.quarkiverse.raftconfig.OnPrefix;
 import io.quarkiverse.raftconfig.OnProperty;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
 import io.quarkus.arc.Arc;
@@ -46,7 +46,7 @@ public class ConfigEvents {
         ApplicationPhase application = node.application();
         SourcePhase sourcePhase = application.sourcePhase();
         // Fields may have missed what was applied after this state.
-        SeenState first = sourcePhase.attempt().first();
+        StateWithTrial first = sourcePhase.attempt().first();
         ExecutorService workers = Arc.container().getExecutorService();
         application.startHasEnded(workers);
         // With startup.values, the application sees no changes, so it gets no events either.
@@ -66,11 +66,11 @@ public class ConfigEvents {
                 if (before == null || term >= before.term()) {
                     leader = new LeadershipChanged(id == null ? null : id.value(), term,
                             node.status().identity().nodeId().equals(id));
-                    leaders.forEach(it -> Loop.unlessStopped(it::request));
+                    leaders.forEach(it -> NodeEventLoop.unlessStopped(it::request));
                 }
             }
         };
-        Consumer<SeenState> afterParts = state -> {
+        Consumer<StateWithTrial> afterParts = state -> {
             var unused = application.parts().update(state)
                     .whenComplete((nothing, failure) -> changes.forEach(it -> it.update(state)));
         };

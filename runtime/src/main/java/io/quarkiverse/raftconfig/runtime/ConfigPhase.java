@@ -8,12 +8,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.schema.References;
-import io.quarkiverse.raftconfig.runtime.settings.PrefixNames;
+import io.quarkiverse.raftconfig.runtime.settings.PrefixRightsSettings;
 import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
@@ -40,8 +40,9 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
     static ConfigPhase of(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader classes, ConfigValidator validator) {
         protectReferences(sourcePhase, config);
         rejectLateSettings(sourcePhase, config);
-        Supplier<SeenState> state = sourcePhase.values().state();
-        LiveValues liveValues = new LiveValues(sourcePhase.source(), state, config, sourcePhase.recipe(), classes, validator);
+        Supplier<StateWithTrial> state = sourcePhase.values().state();
+        LiveValues liveValues = new LiveValues(sourcePhase.source(), state, config, sourcePhase.builderSettings(), classes,
+                validator);
         RaftConfigSource source = sourcePhase.source();
         List<String> profiles = source.profiles(config);
         LiveParts parts = new LiveParts(state, profiles, sourcePhase.embedded()::onNotifier, liveValues,
@@ -91,7 +92,7 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
             RaftConfigLog.LOG.referencesIgnored(embedded.id(), ignored);
         }
         List<String> notOpened = stored.stream().filter(name -> embedded.settings().application()
-                .filter(own -> own.equals(Name.of(name).profile())).isPresent() && names.needsOpening(name)
+                .filter(own -> own.equals(ParsedName.of(name).profile())).isPresent() && names.needsOpening(name)
                 && names.isProtected(name))
                 .toList();
         if (!notOpened.isEmpty()) {
@@ -107,7 +108,7 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
         // Otherwise a setting whose expression refers to a replicated property would seem to have been set too late.
         sourcePhase.source().without(() -> SettingsReader.names().stream().map(config::getConfigValue).toList())
                 .forEach(setting -> rejectIfLate(setting, sourcePhase.embedded()));
-        PrefixNames.among(config.getPropertyNames().iterator())
+        PrefixRightsSettings.among(config.getPropertyNames().iterator())
                 .forEach(name -> rejectIfLate(config.getConfigValue(name), sourcePhase.embedded()));
     }
 

@@ -15,13 +15,13 @@ import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 
 /**
  * Lists and changes properties for the page in the Dev UI, which calls the public methods on a worker thread. It checks no
@@ -33,7 +33,7 @@ public class DevUiProperties {
     private final EmbeddedNode embedded = RaftConfigHolder.running();
     private final List<String> profiles = embedded.application().build().profiles();
     private final ConfigStore store;
-    private final Usages usages;
+    private final UsageReporter usageReporter;
     private final DeclaredValues values;
     private final DeployedValues deployed;
 
@@ -57,18 +57,18 @@ public class DevUiProperties {
     public record Outcome(boolean changed, @Nullable String problem) {
     }
 
-    DevUiProperties(ConfigStore store, Usages usages, DeclaredValues values) {
+    DevUiProperties(ConfigStore store, UsageReporter usageReporter, DeclaredValues values) {
         this.store = store;
-        this.usages = usages;
+        this.usageReporter = usageReporter;
         this.values = values;
-        this.deployed = new DeployedValues(usages);
+        this.deployed = new DeployedValues(usageReporter);
     }
 
     /** The declared and the stored properties, by name. A follower leaves out those of other applications and profiles. */
     public Listing list() {
         boolean isFollower = embedded.node().isFollower();
-        VisibleState state = embedded.node().state().visible();
-        Stream<String> stored = state.table().properties().keySet().stream().map(Name::of)
+        ClientVisibleState state = embedded.node().state().visible();
+        Stream<String> stored = state.table().properties().keySet().stream().map(ParsedName::of)
                 .filter(it -> !isFollower || it.isReadWith(profiles))
                 .map(it -> it.isReadWith(profiles) ? it.withoutProfile() : it.toString());
         return new Listing(isFollower, embedded.settings().follow(),
@@ -99,32 +99,34 @@ public class DevUiProperties {
     /** Without a list or map that has no value as a whole, but only elements. */
     private Stream<String> declared() {
         List<String> names = deployed.names("").toList();
-        Set<String> withElements = names.stream().map(it -> Name.of(it).around()).collect(Collectors.toSet());
-        return names.stream().filter(it -> usages.schema().isSingle(it) || usages.shadows().value(it) != null
-                || !(usages.schema().isMappedMap(it) || withElements.contains(it)));
+        Set<String> withElements = names.stream().map(it -> ParsedName.of(it).around()).collect(Collectors.toSet());
+        return names.stream()
+                .filter(it -> usageReporter.schema().isSingle(it) || usageReporter.overrideResolver().value(it) != null
+                        || !(usageReporter.schema().isMappedMap(it) || withElements.contains(it)));
     }
 
-    private Row row(String name, VisibleState state) {
-        List<Property> candidates = Stream.concat(profiles.stream().map(it -> Name.withProfile(it, name)), Stream.of(name))
+    private Row row(String name, ClientVisibleState state) {
+        List<Property> candidates = Stream
+                .concat(profiles.stream().map(it -> ParsedName.withProfile(it, name)), Stream.of(name))
                 .map(state::find).filter(Objects::nonNull).toList();
         Property stored = candidates.isEmpty() ? null : candidates.get(0);
-        boolean isSecret = usages.names().isSecret(name) || !usages.names().canBeStored(name)
+        boolean isSecret = usageReporter.names().isSecret(name) || !usageReporter.names().canBeStored(name)
                 || candidates.stream().anyMatch(embedded.encryption()::isSecret);
-        List<Declaration> declarations = usages.schema().declarationsOf(name);
+        List<Declaration> declarations = usageReporter.schema().declarationsOf(name);
         String allowed = declarations.isEmpty() ? null : allowed(declarations.get(0));
-        Usage usage = usages.of(name);
-        if (stored != null && usages.uses().isOfInactiveProfile(name)) {
+        Usage usage = usageReporter.of(name);
+        if (stored != null && usageReporter.usageAnalyzer().isOfInactiveProfile(name)) {
             return new Row(name, name, isSecret ? null : stored.value(), isSecret, "stored", "unused", allowed,
                     List.of("Its profile is not active."));
         }
-        Shadows.Value used = deployed.orDefault(name, usages.shadows().value(name));
+        OverrideResolver.Value used = deployed.orDefault(name, usageReporter.overrideResolver().value(name));
         boolean isHidden = isSecret || (used != null && !isShown(name, used));
         return new Row(name, stored == null ? null : stored.name(), used == null || isHidden ? null : used.text(), isHidden,
                 used == null ? null : source(used.winner()), usage.effect().toString(), allowed,
                 stored == null ? List.of() : notes(stored, usage));
     }
 
-    private boolean isShown(String name, Shadows.Value value) {
+    private boolean isShown(String name, OverrideResolver.Value value) {
         return !deployed.isHidden(name, value, true)
                 && (value.winner().isReplicated() || embedded.settings().mapping().console().otherValues());
     }
@@ -134,12 +136,13 @@ public class DevUiProperties {
                 .collect(Collectors.joining(", "));
     }
 
-    private static @Nullable String source(Shadows.Winner winner) {
+    private static @Nullable String source(OverrideResolver.Winner winner) {
         return winner.isReplicated() ? "stored" : winner.ordinal() == Integer.MIN_VALUE ? "default" : winner.source();
     }
 
     private List<String> notes(Property stored, Usage usage) {
-        Shadows.Winner winner = usages.shadows().winner(stored, Name.of(stored.name()).withoutProfile());
+        OverrideResolver.Winner winner = usageReporter.overrideResolver().winner(stored,
+                ParsedName.of(stored.name()).withoutProfile());
         Stream<String> overridden = winner.source() == null || winner.is(stored.name()) ? Stream.empty()
                 : Stream.of(
                         "The stored value is overridden by " + (winner.isReplicated() ? winner.name() : winner.source()) + ".");

@@ -8,21 +8,21 @@ import java.util.concurrent.TimeoutException;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.disk.LastStart;
+import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
 import io.quarkiverse.raftconfig.health.NodeHealth;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.runtime.settings.Settings;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -34,20 +34,20 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
     private final VertxLoop loop;
     private final NodeThreads threads;
     private final Node node;
-    private final Encryption encryption;
+    private final SecretEncryption encryption;
     private final LoopMonitor monitor;
-    private final WorkTimes times;
+    private final WorkTimeMetrics times;
     private final @Nullable FileCredentials certificates;
     private volatile @Nullable ConfigClient client;
     private volatile @Nullable FollowersPort followersPort;
-    private volatile LastStart lastStart = LastStart.in(null);
+    private volatile LastStartOutcome lastStart = LastStartOutcome.in(null);
     private volatile @Nullable StartPhase phase;
     private volatile boolean stopping;
     private volatile boolean settled;
 
     /** @param release makes the data directory free when the node has stopped */
     EmbeddedNode(Settings settings, Runnable release, VertxLoop loop, NodeThreads threads, Node node,
-            Encryption encryption, WorkTimes times, @Nullable FileCredentials certificates) {
+            SecretEncryption encryption, WorkTimeMetrics times, @Nullable FileCredentials certificates) {
         this.settings = settings;
         this.release = release;
         this.loop = loop;
@@ -75,13 +75,13 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
         return followersPort;
     }
 
-    Encryption encryption() {
+    SecretEncryption encryption() {
         return encryption;
     }
 
     /** The stored state, with secrets in clear text: for the application only. */
-    ClearState clearState() {
-        return encryption.clear(node.state());
+    DecryptedState decryptedState() {
+        return encryption.decrypted(node.state());
     }
 
     NameRules nameRules() {
@@ -97,12 +97,12 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
     }
 
     /** The application is about to read its configuration. Unless {@link StartAttempt#succeeded} follows, it has failed. */
-    void applicationBegins(LastStart last) {
+    void applicationBegins(LastStartOutcome last) {
         lastStart = last;
         last.begin();
     }
 
-    LastStart lastStart() {
+    LastStartOutcome lastStart() {
         return lastStart;
     }
 
@@ -138,12 +138,12 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
 
     /** Drops {@code task} if the node has stopped. */
     void onNotifier(Runnable task) {
-        Loop.unlessStopped(() -> threads.lanes().notifier().execute(task));
+        NodeEventLoop.unlessStopped(() -> threads.executors().notifier().execute(task));
     }
 
     /** Drops {@code task} if the node has stopped. */
     void onFileThread(Runnable task) {
-        Loop.unlessStopped(() -> threads.lanes().files().execute(task));
+        NodeEventLoop.unlessStopped(() -> threads.executors().files().execute(task));
     }
 
     /**
@@ -184,7 +184,7 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
         loop.schedule(delay.toMillis(), task);
     }
 
-    WorkTimes times() {
+    WorkTimeMetrics times() {
         return times;
     }
 

@@ -19,16 +19,16 @@ import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
 import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.DeltaDecoder;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
-import io.quarkiverse.raftconfig.properties.state.Scope;
-import io.quarkiverse.raftconfig.properties.state.StepReader;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.Settings;
@@ -48,7 +48,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
             VertxLoop loop = new VertxLoop(VertxLoop.THREAD_NAME, settings.timeLimits());
             cleanup.add(loop::close);
             NodeThreads threads = new NodeThreads();
-            cleanup.add(threads.lanes().close());
+            cleanup.add(threads.executors().close());
             return new FollowerStart(settings, self, threads, loop).begin(names, directory);
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             throw e instanceof ConfigurationException invalid ? invalid
@@ -62,12 +62,12 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
         boolean serves = followers.port().isPresent();
         PeerSecurity security = settings.tls().withFollowers(self, null);
         TcpFeedTransport transport = new TcpFeedTransport(loop, settings.feed(), security, self);
-        WorkTimes times = new WorkTimes();
+        WorkTimeMetrics times = new WorkTimeMetrics();
         FollowerNode.Keeper keeper = directory == null ? FollowerNode.Keeper.NONE
-                : new StateKeeper(self.value(), loop, threads.lanes().files(), directory, scopeText());
+                : new FollowerStateSaver(self.value(), loop, threads.executors().files(), directory, scopeText());
         SecureRandom random = new SecureRandom();
-        Encryption encryption = new Encryption(self.value(), settings.keyring(), names, Map::of);
-        FollowerNode node = new FollowerNode(self, new FollowerNode.Ports(loop, threads.lanes(), transport, keeper, times),
+        SecretEncryption encryption = new SecretEncryption(self.value(), settings.keyring(), names, Map::of);
+        FollowerNode node = new FollowerNode(self, new FollowerNode.Ports(loop, threads.executors(), transport, keeper, times),
                 serves ? followers.max() : 0, serves ? SecretTokenAuthority.of(self, settings.tls(), encryption) : null,
                 settings.scope(), random);
         node.start(directory == null ? null : kept(directory), settings.follow(), serves ? ownHost() : null, random);
@@ -77,7 +77,7 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
     }
 
     private String scopeText() {
-        Scope scope = settings.scope();
+        TokenScope scope = settings.scope();
         return scope == null ? "" : scope.text();
     }
 
@@ -89,10 +89,10 @@ record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxL
                 directory.clear();
                 return null;
             }
-            StepReader step = new StepReader();
-            step.add(kept.state().toArray());
+            DeltaDecoder decoder = new DeltaDecoder();
+            decoder.add(kept.state().toArray());
             long ageMillis = Math.max(0, loop.wallClockMillis() - kept.confirmedAtMillis());
-            return new FeedStatus(kept.cluster(), step.apply(null), loop.nowMillis() - ageMillis, List.of(),
+            return new FeedStatus(kept.cluster(), decoder.apply(null), loop.nowMillis() - ageMillis, List.of(),
                     kept.formerClusters());
         } catch (IOException | MalformedStateException e) {
             RaftConfigLog.LOG.followerStateUnreadable(self.value(), String.valueOf(settings.dataDir()),

@@ -14,11 +14,11 @@ import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.cluster.node.feed.MemberFeed;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.Settings;
@@ -45,14 +45,14 @@ record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Writer> wr
      * @throws ConfigurationException if the port can't be opened
      */
     static FollowersPort open(Settings settings, NodeId self, RaftNode node, @Nullable PeerCredentials credentials,
-            Encryption encryption) {
+            SecretEncryption encryption) {
         RaftConfigSettings.Followers followers = settings.mapping().followers();
         VertxLoop loop = new VertxLoop(THREAD_NAME, settings.timeLimits());
         try {
             TcpFeedTransport transport = new TcpFeedTransport(loop, settings.feed(),
                     settings.tls().withFollowers(self, credentials), self);
             CallingThread thread = new QuarkusCallingThread(FollowersPort.class.getClassLoader(), self.value(),
-                    new WorkTimes());
+                    new WorkTimeMetrics());
             AtomicReference<Writer> writer = new AtomicReference<>(new Writer(new NodeCalls(node, thread),
                     new WriteValidator(settings.writeLimits(), ApplicationChecks.NONE, encryption)));
             MemberFeed feed = new MemberFeed(node, loop, transport,

@@ -12,7 +12,7 @@ import jakarta.interceptor.Interceptor;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
+import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
@@ -60,8 +60,8 @@ public class LiveLifecycle {
     }
 
     /** What these beans own may still call {@code @ApplicationScoped} beans when it is destroyed. */
-    void destroyStaying(@Observes @Priority(Integer.MAX_VALUE) @BeforeDestroyed(ApplicationScoped.class) Object event) {
-        ConfigContext.ofApplication().staying().destroyInstances();
+    void destroyNonReloadable(@Observes @Priority(Integer.MAX_VALUE) @BeforeDestroyed(ApplicationScoped.class) Object event) {
+        ConfigScopeContext.ofApplication().nonReloadable().destroyInstances();
     }
 
     /** ArC does not destroy the contexts of extensions. This comes late, because other beans may use these until their end. */

@@ -19,8 +19,8 @@ import io.smallrye.config.inject.ConfigProducerUtil;
 
 record LiveValueSpec(String name, String type, boolean mapping, String defaultValue) {
     static LiveValueSpec of(InjectionPoint point) {
-        LiveValueOf qualifier = point.getQualifiers().stream().filter(LiveValueOf.class::isInstance)
-                .map(LiveValueOf.class::cast)
+        LiveValueQualifier qualifier = point.getQualifiers().stream().filter(LiveValueQualifier.class::isInstance)
+                .map(LiveValueQualifier.class::cast)
                 .findFirst().orElseThrow();
         return new LiveValueSpec(qualifier.name(), qualifier.type(), qualifier.mapping(), qualifier.defaultValue());
     }

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 
 /**
  * Checks whether an event loop still runs tasks, without blocking. Each check puts a task on the loop, unless one is waiting
@@ -10,11 +10,11 @@ final class LoopMonitor {
     /** Nothing on the loop may block: a task takes microseconds, and a pause of the whole process some seconds at most. */
     private static final long SILENCE_MILLIS_MAX = 10_000;
 
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private boolean asked;
     private long askedAtMillis;
 
-    LoopMonitor(Loop loop) {
+    LoopMonitor(NodeEventLoop loop) {
         this.loop = loop;
     }
 

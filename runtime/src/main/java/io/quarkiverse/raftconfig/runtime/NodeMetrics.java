@@ -19,11 +19,11 @@ import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerStatus;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoreLimits;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkus.runtime.metrics.MetricsFactory;
@@ -36,7 +36,7 @@ import io.quarkus.runtime.metrics.MetricsFactory;
 record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, MetricsFactory.TimeRecorder> timers) {
 
     private static final String BYTES = "bytes";
-    private static final String ROUND_TRIP = WorkTimes.Work.ROUND_TRIP.name();
+    private static final String ROUND_TRIP = WorkTimeMetrics.Work.ROUND_TRIP.name();
 
     NodeMetrics(EmbeddedNode node, MetricsFactory factory) {
         this(node, factory, new ConcurrentHashMap<>());
@@ -72,9 +72,9 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
                 "The live values, beans and settings that keep earlier values, because they can't use the new ones",
                 () -> node.application().parts().rejections().size());
         gauge("restart.pending", "The properties of which this instance uses an older value until it restarts",
-                () -> node.application().oldValues().find(name -> true).size());
+                () -> node.application().staleValueFinder().find(name -> true).size());
         gauge("proposals.waiting", "The proposals that wait for an approval, without outdated ones", () -> {
-            VisibleState state = node.node().state().visible();
+            ClientVisibleState state = node.node().state().visible();
             return state.proposals().stream().filter(state::holds).count();
         });
         FileCredentials certificates = node.certificates();
@@ -121,8 +121,8 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
         builder("leader.changes", "The leaders that this node has seen, one for each election").buildCounter(changes::get);
     }
 
-    private void record(WorkTimes.Work work, String detail, long nanos) {
-        if (work == WorkTimes.Work.ROUND_TRIP) {
+    private void record(WorkTimeMetrics.Work work, String detail, long nanos) {
+        if (work == WorkTimeMetrics.Work.ROUND_TRIP) {
             removeFormerPeers();
             if (!isPeer(detail)) {
                 return;

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.disk.LastStart;
-import io.quarkiverse.raftconfig.cluster.disk.MapDbLibrary;
+import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
+import io.quarkiverse.raftconfig.cluster.disk.MapDbAvailability;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
 import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
@@ -32,26 +32,26 @@ import io.quarkiverse.raftconfig.cluster.node.PeersNotAllowedException;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.HttpPeerTransport;
 import io.quarkiverse.raftconfig.cluster.wire.PeerKeys;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
-import io.quarkiverse.raftconfig.cluster.wire.tls.CertificateUpkeep;
+import io.quarkiverse.raftconfig.cluster.wire.tls.CertificateReloader;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Startup.Mode;
@@ -103,8 +103,8 @@ final class NodeStart {
     }
 
     private EmbeddedNode startMember() {
-        if (MapDbLibrary.IS_MISSING) {
-            throw wrong("follow", MapDbLibrary.HOW_TO_ADD + ", or set " + key("follow") + " to follow a store.");
+        if (MapDbAvailability.IS_MISSING) {
+            throw wrong("follow", MapDbAvailability.HOW_TO_ADD + ", or set " + key("follow") + " to follow a store.");
         }
         DataDirectory directory = DataDirectory.of(settings.dataDir());
         cleanup.add(directory::release);
@@ -166,21 +166,21 @@ final class NodeStart {
     }
 
     private void logFollowing(EmbeddedNode node) {
-        VisibleState state = node.node().state().visible();
+        ClientVisibleState state = node.node().state().visible();
         RaftConfigLog.LOG.follows(node.id(), state.revision(), settings.application()
                 .map(name -> "Application: " + name + ". Own properties: "
-                        + state.table().below(Name.withProfile(name, "")).properties().size())
+                        + state.table().below(ParsedName.withProfile(name, "")).properties().size())
                 .orElse("The application has no name (" + key("application") + ")"));
     }
 
     private StartedNode<RaftNode> begin(DataDirectory directory) {
         NodeThreads threads = new NodeThreads();
-        cleanup.add(threads.lanes().close());
-        EarlyCredentials early = new EarlyCredentials(settings.tls(), settings.nodeId());
+        cleanup.add(threads.executors().close());
+        PreloadedCredentials preloaded = new PreloadedCredentials(settings.tls(), settings.nodeId());
         // Its classes load on another thread while the store opens.
         TimeLimits limits = settings.timeLimits();
         CompletableFuture<VertxLoop> earlyLoop = CompletableFuture
-                .supplyAsync(() -> new VertxLoop(VertxLoop.THREAD_NAME, limits), EarlyCredentials::start);
+                .supplyAsync(() -> new VertxLoop(VertxLoop.THREAD_NAME, limits), PreloadedCredentials::start);
         cleanup.add(() -> {
             var unused = earlyLoop.thenAccept(VertxLoop::close);
         });
@@ -198,23 +198,24 @@ final class NodeStart {
         if (isBlank && settings.launchMode() == LaunchMode.NORMAL) {
             RaftConfigLog.LOG.beginsBlank(name.value(), directory.path().toString());
         }
-        PeerCredentials credentials = early.of(name);
+        PeerCredentials credentials = preloaded.of(name);
         VertxLoop loop = earlyLoop.join();
         PeerSecurity security = credentials == null ? PeerSecurity.NONE
                 : new PeerSecurity(credentials, settings.tls().plainText());
-        WorkTimes times = new WorkTimes();
+        WorkTimeMetrics times = new WorkTimeMetrics();
         Keyring keyring = settings.keyring();
         PeerKeys keys = new PeerKeys(keyring.ids());
         HttpPeerTransport transport = new HttpPeerTransport(loop, settings.wire(), security, keys, times);
-        RaftNode raft = RaftNode.start(settings.node(), new RaftNode.Ports(loop, threads.lanes(), store, transport, times),
+        RaftNode raft = RaftNode.start(settings.node(), new RaftNode.Ports(loop, threads.executors(), store, transport, times),
                 new SecureRandom());
         FileCredentials certificates = FileCredentials.in(credentials);
-        Encryption encryption = new Encryption(name.value(), keyring, names, () -> shown(keys, raft.status()));
+        SecretEncryption encryption = new SecretEncryption(name.value(), keyring, names, () -> shown(keys, raft.status()));
         EmbeddedNode node = new EmbeddedNode(settings, directory::release, loop, threads, raft, encryption, times,
                 certificates);
         cleanup.replaceAllBy(node::close);
         if (certificates != null) {
-            new CertificateUpkeep(name.value(), certificates, loop, threads.lanes().files(), transport::certificatesChanged)
+            new CertificateReloader(name.value(), certificates, loop, threads.executors().files(),
+                    transport::certificatesChanged)
                     .begin();
         }
         if (settings.followersPort().isPresent()) {
@@ -232,7 +233,7 @@ final class NodeStart {
 
     private RaftStore openStore(DataDirectory directory, NodeThreads threads) {
         try {
-            return MapDbRaftStore.open(directory.path(), settings.nodeId(), this::nameOfBlank, threads.lanes().files());
+            return MapDbRaftStore.open(directory.path(), settings.nodeId(), this::nameOfBlank, threads.executors().files());
         } catch (IllegalStateException e) {
             throw refused(e, "data-dir");
         }
@@ -252,7 +253,7 @@ final class NodeStart {
                 .orElseGet(() -> new NodeId("node-" + Integer.toHexString(new SecureRandom().nextInt())));
     }
 
-    private void check(Identity identity) {
+    private void check(NodeIdentity identity) {
         if (isBlank) {
             // nameOfBlank has checked it.
             return;
@@ -260,13 +261,13 @@ final class NodeStart {
             refuseBlank(identity.nodeId());
         } else {
             // Only a warning: the setting may be meant for a later version that this node ran before.
-            settings.given().unknown().forEach(it -> RaftConfigLog.LOG.unknownSetting(identity.nodeId().value(), it));
+            settings.configured().unknown().forEach(it -> RaftConfigLog.LOG.unknownSetting(identity.nodeId().value(), it));
         }
     }
 
     /** @param nodeId of a node that belongs to no cluster yet */
     private void refuseBlank(NodeId nodeId) {
-        List<String> unknown = settings.given().unknown();
+        List<String> unknown = settings.configured().unknown();
         if (!unknown.isEmpty()) {
             throw new ConfigurationException("There is no such setting: " + String.join(", ", unknown) + ". Node \"" + nodeId
                     + "\" has no data yet and does not start, because without the intended setting it might found a separate "
@@ -307,7 +308,7 @@ final class NodeStart {
     /** A sign that this application has other replicas; null if there is none. */
     private @Nullable String siblings() {
         String host = System.getenv("HOSTNAME");
-        if (settings.given().areForOtherProfile("members")) {
+        if (settings.configured().areForOtherProfile("members")) {
             return key("members") + " is set for another profile";
         } else if (settings.nodeId() != null) {
             return key("node-id") + " is set";
@@ -352,7 +353,7 @@ final class NodeStart {
         String values = settings.mapping().startup().values();
         // Whether the application starts without the current values says nothing about them.
         boolean isRecorded = settings.launchMode() == LaunchMode.NORMAL && StartupValues.areAll(values);
-        LastStart last = LastStart.in(isRecorded ? settings.dataDir() : null);
+        LastStartOutcome last = LastStartOutcome.in(isRecorded ? settings.dataDir() : null);
         if (last.failed()) {
             awaitCurrentValues(node, "the last start of the application failed");
         } else if (StartupValues.revision(values) > node.node().state().revision()) {

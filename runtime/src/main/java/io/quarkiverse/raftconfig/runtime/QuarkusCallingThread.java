@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.runtime.BlockingOperationControl;
@@ -24,11 +24,11 @@ import io.vertx.core.Vertx;
 final class QuarkusCallingThread implements CallingThread {
     private final ClassLoader application;
     private final String applicationName;
-    private final WorkTimes times;
+    private final WorkTimeMetrics times;
     private final Executor others = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(),
             this::thread);
 
-    QuarkusCallingThread(ClassLoader application, String applicationName, WorkTimes times) {
+    QuarkusCallingThread(ClassLoader application, String applicationName, WorkTimeMetrics times) {
         this.application = application;
         this.applicationName = applicationName;
         this.times = times;

@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.runtime.source.NamesInterceptor;
-import io.quarkiverse.raftconfig.runtime.source.SeenReads;
+import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
+import io.quarkiverse.raftconfig.runtime.source.NameListingInterceptor;
 import io.quarkus.runtime.configuration.ConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
@@ -11,8 +11,8 @@ public final class RaftConfigBuilder implements ConfigBuilder {
     public SmallRyeConfigBuilder configBuilder(SmallRyeConfigBuilder builder) {
         ToolCommand.runIfGiven();
         SecuritySettingsInterceptor security = new SecuritySettingsInterceptor();
-        SeenReads reads = new SeenReads();
-        NamesInterceptor names = new NamesInterceptor();
+        ConfigReadTracker reads = new ConfigReadTracker();
+        NameListingInterceptor names = new NameListingInterceptor();
         return builder.withInterceptors(security, reads, names)
                 .withSources(new RaftConfigSourceFactory(security, reads, names, builder));
     }

@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
@@ -122,8 +122,8 @@ public final class RaftConfigHolder {
             node.onNotifier(() -> listener.accept(isStale));
         }
         // Confirmed values can't become stale sooner.
-        long millis = isStale ? STALE_CHECK_MILLIS : Math.max(0, Timing.AGE_MILLIS_MAX - status.ageMillis()) + 1;
-        Loop.unlessStopped(
+        long millis = isStale ? STALE_CHECK_MILLIS : Math.max(0, FeedTiming.AGE_MILLIS_MAX - status.ageMillis()) + 1;
+        NodeEventLoop.unlessStopped(
                 () -> node.later(Duration.ofMillis(millis), () -> watchStaleness(node, follower, isStale, listener)));
     }
 

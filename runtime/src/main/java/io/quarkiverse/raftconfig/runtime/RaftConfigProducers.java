@@ -28,10 +28,10 @@ import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.settings.Settings;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
-import io.quarkiverse.raftconfig.runtime.uses.OldValues;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.runtime.uses.StaleValueFinder;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.BlockingConfigStore;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -86,20 +86,20 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    PropertyUses uses() {
-        return application().uses();
+    PropertyUsageAnalyzer usageAnalyzer() {
+        return application().usageAnalyzer();
     }
 
     @Produces
     @Singleton
-    OldValues oldValues() {
-        return application().oldValues();
+    StaleValueFinder staleValueFinder() {
+        return application().staleValueFinder();
     }
 
     @Produces
     @Singleton
-    Usages usages() {
-        return application().usages();
+    UsageReporter usageReporter() {
+        return application().usageReporter();
     }
 
     @Produces
@@ -116,8 +116,8 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    Shadows shadows() {
-        return application().shadows();
+    OverrideResolver overrideResolver() {
+        return application().overrideResolver();
     }
 
     @Produces
@@ -153,7 +153,7 @@ public class RaftConfigProducers {
     @Produces
     @RequestScoped
     ConfigSnapshot snapshot() {
-        ConfigSnapshot snapshot = RaftConfigHolder.running().clearState().table();
+        ConfigSnapshot snapshot = RaftConfigHolder.running().decryptedState().table();
         MDC.put(LOGGED_REVISION, String.valueOf(snapshot.revision()));
         return snapshot;
     }
@@ -165,7 +165,7 @@ public class RaftConfigProducers {
     /** For every type: the build has checked the injection point. */
     @Produces
     @Dependent
-    @LiveValueOf(name = "", type = "", mapping = false)
+    @LiveValueQualifier(name = "", type = "", mapping = false)
     @SuppressWarnings("unchecked")
     <T> LiveValue<T> liveValue(InjectionPoint point) {
         LiveValueSpec live = LiveValueSpec.of(point);

@@ -12,9 +12,9 @@ import jakarta.validation.Validator;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.health.RequestJudge;
+import io.quarkiverse.raftconfig.health.RequestFailureProbe;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
+import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.LaunchMode;
@@ -41,24 +41,24 @@ public class RaftConfigRecorder {
         shutdown.addLastShutdownTask(RaftConfigHolder::stop);
     }
 
-    /** Recorded at static init. See {@link ConfigContext#listNames}. */
+    /** Recorded at static init. See {@link ConfigScopeContext#listNames}. */
     public void beansListNames(Set<String> identifiers) {
-        ConfigContext.ofApplication().listNames(identifiers);
+        ConfigScopeContext.ofApplication().listNames(identifiers);
     }
 
-    /** Recorded at static init. See {@link ConfigContext#setApplicationPackages}. */
+    /** Recorded at static init. See {@link ConfigScopeContext#setApplicationPackages}. */
     public void setApplicationPackages(Set<String> packages) {
-        ConfigContext.ofApplication().setApplicationPackages(packages);
+        ConfigScopeContext.ofApplication().setApplicationPackages(packages);
     }
 
-    /** Recorded at static init. See {@link ConfigContext#holdFromTheStart}. */
+    /** Recorded at static init. See {@link ConfigScopeContext#holdFromTheStart}. */
     public void holdFromTheStart(Map<String, List<String>> prefixesByPlace) {
-        ConfigContext.ofApplication().holdFromTheStart(prefixesByPlace);
+        ConfigScopeContext.ofApplication().holdFromTheStart(prefixesByPlace);
     }
 
-    /** Only for an application with an HTTP server. See {@link RequestJudge#ignore}. */
+    /** Only for an application with an HTTP server. See {@link RequestFailureProbe#ignore}. */
     public void trialsIgnoreRequests(String root, List<String> paths) {
-        Arc.container().instance(RequestJudge.class).get().ignore(root, paths);
+        Arc.container().instance(RequestFailureProbe.class).get().ignore(root, paths);
     }
 
     /** Recorded at static init, for a packaged application. */

@@ -6,15 +6,15 @@ import java.util.function.Predicate;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
-import io.quarkiverse.raftconfig.cluster.disk.MapDbLibrary;
+import io.quarkiverse.raftconfig.cluster.disk.MapDbAvailability;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.settings.Settings;
 import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
-import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
-import io.quarkiverse.raftconfig.runtime.source.NamesInterceptor;
+import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
+import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
+import io.quarkiverse.raftconfig.runtime.source.NameListingInterceptor;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.quarkus.runtime.ApplicationLifecycleManager;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigSourceContext;
@@ -35,12 +35,12 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
     public static final String INTEGRATION_TEST = "raft-config.integration-test";
 
     private final SecuritySettingsInterceptor security;
-    private final SeenReads reads;
-    private final NamesInterceptor listing;
+    private final ConfigReadTracker reads;
+    private final NameListingInterceptor listing;
     private final SmallRyeConfigBuilder builder;
 
     /** @param builder of the application's configuration, with these interceptors */
-    RaftConfigSourceFactory(SecuritySettingsInterceptor security, SeenReads reads, NamesInterceptor listing,
+    RaftConfigSourceFactory(SecuritySettingsInterceptor security, ConfigReadTracker reads, NameListingInterceptor listing,
             SmallRyeConfigBuilder builder) {
         this.security = security;
         this.reads = reads;
@@ -53,7 +53,7 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         // A failed start in dev mode may have left a node, which still uses the directory and the port.
         RaftConfigHolder.stop();
         if (ApplicationLifecycleManager.isAppCDSGeneration()) {
-            if (!MapDbLibrary.IS_MISSING) {
+            if (!MapDbAvailability.IS_MISSING) {
                 rehearse();
             }
             return List.of();
@@ -67,9 +67,9 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         // Before the source exists, so that the application never sees a value that is protected.
         security.reportsTo(node.nameRules());
         SecuritySettingsInterceptor.readAll(context.iterateNames(), context::getValue);
-        ConfigRecipe recipe = ConfigRecipe.of(builder);
-        SourcePhase sourcePhase = SourcePhase.of(node, schema, recipe, reads, context.getProfiles(),
-                notMapped(context, schema).and(name -> !recipe.ignores(name)),
+        ConfigBuilderSettings builderSettings = ConfigBuilderSettings.of(builder);
+        SourcePhase sourcePhase = SourcePhase.of(node, schema, builderSettings, reads, context.getProfiles(),
+                notMapped(context, schema).and(name -> !builderSettings.ignores(name)),
                 isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true));
         // Before any extension connects with a wrong password.
         new UnreadableSecrets(sourcePhase, settings.profiles(context.getProfiles()), context::getValue, context::iterateNames)

@@ -12,10 +12,10 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
-import io.quarkiverse.raftconfig.properties.state.Projection;
-import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.properties.state.ScopeProjection;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** The tokens that are made from {@code peer.secret}. */
@@ -23,18 +23,18 @@ final class SecretTokenAuthority implements TokenAuthority {
 
     private final String nodeId;
     private final List<String> secrets;
-    private final Encryption encryption;
+    private final SecretEncryption encryption;
     private final Set<String> loggedApplications = ConcurrentHashMap.newKeySet();
 
     /** @param secrets {@code peer.secret}, and then the previous one, if it is set */
-    SecretTokenAuthority(String nodeId, List<String> secrets, Encryption encryption) {
+    SecretTokenAuthority(String nodeId, List<String> secrets, SecretEncryption encryption) {
         this.nodeId = nodeId;
         this.secrets = secrets;
         this.encryption = encryption;
     }
 
     /** Null without {@code peer.secret}. */
-    static @Nullable SecretTokenAuthority of(NodeId self, PeerTls tls, Encryption encryption) {
+    static @Nullable SecretTokenAuthority of(NodeId self, PeerTls tls, SecretEncryption encryption) {
         return tls.secret() == null ? null
                 : new SecretTokenAuthority(self.value(),
                         Stream.concat(Stream.of(tls.secret()), Stream.ofNullable(tls.previousSecret())).toList(), encryption);
@@ -52,7 +52,7 @@ final class SecretTokenAuthority implements TokenAuthority {
     }
 
     @Override
-    public Projection.@Nullable Secrets secretsOf(Scope scope) {
+    public ScopeProjection.@Nullable Secrets secretsOf(TokenScope scope) {
         return secrets.stream().filter(secret -> ApplicationToken.issuerOf(secret).equals(scope.issuer())).findFirst()
                 .map(secret -> encryption.forHolders(ApplicationToken.secretsKeyOf(secret, scope))).orElse(null);
     }
@@ -63,7 +63,7 @@ final class SecretTokenAuthority implements TokenAuthority {
     }
 
     @Override
-    public void lacksKeyFor(Scope scope, String name) {
+    public void lacksKeyFor(TokenScope scope, String name) {
         if (loggedApplications.add(scope.application())) {
             RaftConfigLog.LOG.holdersNotServed(nodeId, scope.application(),
                     PropertyName.printable(InternalNames.propertyOf(name)));

@@ -8,7 +8,7 @@ import jakarta.annotation.Priority;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.LogLevel;
+import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.LoggingSettings;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
@@ -75,12 +75,12 @@ public final class SecuritySettingsInterceptor implements ConfigSourceIntercepto
         String before = deployed == null ? null : deployed.getValue();
         if (deployed == null || before == null) {
             // The deployed level refers to a stored property, so it is no limit for a level that is stored itself.
-            boolean silences = RaftConfigSource.NAME.equals(value.getSourceName()) && now != null && LogLevel.isValue(now)
-                    && LogLevel.parse(now).intValue() > Level.INFO.intValue();
+            boolean silences = RaftConfigSource.NAME.equals(value.getSourceName()) && now != null && LogLevelNames.isValue(now)
+                    && LogLevelNames.parse(now).intValue() > Level.INFO.intValue();
             return silences ? value.withValue(Level.INFO.getName()) : value;
         }
-        boolean writesMore = now != null && LogLevel.isValue(now) && LogLevel.isValue(before)
-                && LogLevel.parse(now).intValue() < LogLevel.parse(before).intValue();
+        boolean writesMore = now != null && LogLevelNames.isValue(now) && LogLevelNames.isValue(before)
+                && LogLevelNames.parse(now).intValue() < LogLevelNames.parse(before).intValue();
         return writesMore ? value : deployed;
     }
 

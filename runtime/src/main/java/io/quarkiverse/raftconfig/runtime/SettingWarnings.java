@@ -39,11 +39,11 @@ final class SettingWarnings {
     List<String> find() {
         List<String> causes = new ArrayList<>();
         if (node.node().isFollower()) {
-            node.settings().given().unknown().forEach(setting -> causes.add("it ignores the unknown setting " + setting));
+            node.settings().configured().unknown().forEach(setting -> causes.add("it ignores the unknown setting " + setting));
             similarName().ifPresent(causes::add);
         } else if (followsNobody()) {
             causes.add("it has the name " + application + ", but " + key("follow") + " is "
-                    + (node.settings().given().areForOtherProfile("follow") ? "only set for another profile" : "not set")
+                    + (node.settings().configured().areForOtherProfile("follow") ? "only set for another profile" : "not set")
                     + ", so it is a cluster of its own. Set it to the address of the store. If this node is the store, confirm "
                     + "that with " + key("members") + "=" + node.id() + "=localhost:7420");
         }

@@ -13,16 +13,16 @@ import jakarta.inject.Singleton;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
-import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
-import io.quarkiverse.raftconfig.runtime.source.Forms;
+import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
+import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
+import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.OwnProperties;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InjectableBean;
@@ -34,7 +34,8 @@ import io.quarkus.arc.InjectableBean;
  * @param values what the application sees of that
  * @param earlyClasses the classes of the beans that exist already, such as the filters of Quarkus REST
  */
-record SourcePhase(EmbeddedNode embedded, Schema schema, ConfigRecipe recipe, SeenReads reads, ShownState view,
+record SourcePhase(EmbeddedNode embedded, Schema schema, ConfigBuilderSettings builderSettings, ConfigReadTracker reads,
+        ApplicationStateProvider view,
         StartupValues values, RaftConfigSource source, StartAttempt attempt, Set<String> earlyClasses) implements StartPhase {
 
     /**
@@ -43,28 +44,31 @@ record SourcePhase(EmbeddedNode embedded, Schema schema, ConfigRecipe recipe, Se
      * @param expressions whether the application's configuration expands expressions
      * @throws ConfigurationException if {@code startup.values} names a revision that this node does not have
      */
-    static SourcePhase of(EmbeddedNode embedded, Schema schema, ConfigRecipe recipe, SeenReads reads, List<String> profiles,
+    static SourcePhase of(EmbeddedNode embedded, Schema schema, ConfigBuilderSettings builderSettings, ConfigReadTracker reads,
+            List<String> profiles,
             Predicate<String> unlistedNames, boolean expressions) {
         RaftConfigSettings settings = embedded.settings().mapping();
-        ShownState view = new ShownState(embedded.node(), embedded.encryption(), embedded::onNotifier);
+        ApplicationStateProvider view = new ApplicationStateProvider(embedded.node(), embedded.encryption(),
+                embedded::onNotifier);
         StartupValues values = StartupValues.of(settings.startup().values(), view::now);
         if (!values.areAll()) {
             RaftConfigLog.LOG.valuesLeftOut(embedded.id(), values.setting());
         }
-        Forms forms = new Forms(schema::isMap, schema::isMappedMap, schema::isSingle);
+        CollectionSyntax syntax = new CollectionSyntax(schema::isMap, schema::isMappedMap, schema::isSingle);
         OwnProperties own = embedded.settings().application()
-                .map(name -> new OwnProperties(name, profiles, forms, embedded.nameRules()::namesOfSetting)).orElse(null);
-        RaftConfigSource source = new RaftConfigSource(values.state(), embedded.nameRules()::isProtected, unlistedNames, forms,
+                .map(name -> new OwnProperties(name, profiles, syntax, embedded.nameRules()::namesOfSetting)).orElse(null);
+        RaftConfigSource source = new RaftConfigSource(values.state(), embedded.nameRules()::isProtected, unlistedNames, syntax,
                 own,
                 settings.ordinal(), expressions, embedded::onNotifier, embedded.node().limits());
-        SeenState first = values.state().get();
+        StateWithTrial first = values.state().get();
         List<String> read = embedded.settings().profiles(profiles);
-        Predicate<String> isRead = name -> Name.of(name).isReadWith(read);
+        Predicate<String> isRead = name -> ParsedName.of(name).isReadWith(read);
         List<String> unlisted = first.properties().keySet().stream().filter(isRead.and(unlistedNames)).toList();
         if (!unlisted.isEmpty()) {
             RaftConfigLog.LOG.notMapped(embedded.id(), unlisted.size(), unlisted.get(0));
         }
-        return new SourcePhase(embedded, schema, recipe, reads, view, values, source, new StartAttempt(embedded, first, isRead),
+        return new SourcePhase(embedded, schema, builderSettings, reads, view, values, source,
+                new StartAttempt(embedded, first, isRead),
                 classesOfExistingBeans());
     }
 
@@ -83,7 +87,7 @@ record SourcePhase(EmbeddedNode embedded, Schema schema, ConfigRecipe recipe, Se
     }
 
     /** Calls {@code listener} on the notifier thread after each change that the application sees. */
-    void afterEachChange(Consumer<SeenState> listener) {
+    void afterEachChange(Consumer<StateWithTrial> listener) {
         if (values.areAll()) {
             view.addListener(listener);
         }

@@ -6,24 +6,24 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 
 /** Records whether the application has started with the values that it read, and explains a start that has failed. */
 final class StartAttempt {
     private final EmbeddedNode node;
     private final Predicate<String> isRead;
     /** Null once the start has succeeded: the state has a history, which would use memory. */
-    private volatile @Nullable SeenState first;
+    private volatile @Nullable StateWithTrial first;
 
     /** @param isRead false for the stored names of other applications and profiles */
-    StartAttempt(EmbeddedNode node, SeenState first, Predicate<String> isRead) {
+    StartAttempt(EmbeddedNode node, StateWithTrial first, Predicate<String> isRead) {
         this.node = node;
         this.isRead = isRead;
         this.first = first;
     }
 
     /** The state at the first read of the application's configuration. Only available before {@link #succeeded}. */
-    SeenState first() {
+    StateWithTrial first() {
         return Objects.requireNonNull(first);
     }
 
@@ -35,12 +35,12 @@ final class StartAttempt {
 
     /** If the application ends before it has started, logs what to do in case a replicated value is the cause. */
     void explainFailure() {
-        SeenState read = first;
+        StateWithTrial read = first;
         if (read != null && read.revision() > 0) {
-            FailedStart failed = FailedStart.of(read.committed(),
+            StartFailureSuspects suspects = StartFailureSuspects.of(read.committed(),
                     name -> isRead.test(name) && !node.nameRules().isProtected(name),
                     node.lastStart().revision());
-            RaftConfigLog.LOG.applicationFailed(node.id(), failed.valuesBefore(), failed.changes());
+            RaftConfigLog.LOG.applicationFailed(node.id(), suspects.valuesBefore(), suspects.changes());
         }
     }
 }

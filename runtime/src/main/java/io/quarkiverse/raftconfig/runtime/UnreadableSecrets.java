@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.schema.References;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
+import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.LivePart;
-import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
@@ -79,7 +79,7 @@ final class UnreadableSecrets implements LivePart {
     }
 
     /** By stored name, why it can't be decrypted. */
-    private SortedMap<String, String> reasons(SeenState state) {
+    private SortedMap<String, String> reasons(StateWithTrial state) {
         SortedMap<String, String> reasons = new TreeMap<>();
         Stream.concat(
                 state.committed().unreadable().stream().flatMap(name -> Stream.ofNullable(phase.node().state().find(name))),
@@ -90,12 +90,12 @@ final class UnreadableSecrets implements LivePart {
     }
 
     /** Code may read any name later, but only one that is declared, deployed or referred to can get a wrong value. */
-    private boolean wouldBeRead(String name, SeenState state) {
-        String profile = Name.of(name).profile();
-        String plain = Name.of(name).withoutProfile();
-        if (!Name.of(name).isReadWith(profiles) || phase.embedded().nameRules().isProtected(name)
+    private boolean wouldBeRead(String name, StateWithTrial state) {
+        String profile = ParsedName.of(name).profile();
+        String plain = ParsedName.of(name).withoutProfile();
+        if (!ParsedName.of(name).isReadWith(profiles) || phase.embedded().nameRules().isProtected(name)
                 || profiles.stream().takeWhile(it -> !it.equals(profile))
-                        .anyMatch(stronger -> state.find(Name.withProfile(stronger, plain)) != null)) {
+                        .anyMatch(stronger -> state.find(ParsedName.withProfile(stronger, plain)) != null)) {
             return false;
         }
         ConfigValue deployed = deployed(plain);
@@ -106,22 +106,22 @@ final class UnreadableSecrets implements LivePart {
     }
 
     private @Nullable ConfigValue deployed(String name) {
-        return SeenReads
+        return ConfigReadTracker
                 .unseen(() -> SecretKeys.doUnlocked(() -> Expressions.withoutExpansion(() -> otherSources.apply(name))));
     }
 
     /** An expression such as <code>${db.password:none}</code> would give its default. */
-    private boolean isReferredTo(String plain, SeenState state) {
+    private boolean isReferredTo(String plain, StateWithTrial state) {
         Set<String> ofDeployed = referredToByDeployed;
         if (ofDeployed == null) {
             List<String> all = new ArrayList<>();
             names.get().forEachRemaining(all::add);
-            ofDeployed = referredTo(all.stream().filter(name -> Name.of(name).profile() == null)
+            ofDeployed = referredTo(all.stream().filter(name -> ParsedName.of(name).profile() == null)
                     .flatMap(name -> Stream.ofNullable(deployed(name))).flatMap(it -> Stream.ofNullable(it.getValue())));
             referredToByDeployed = ofDeployed;
         }
         return ofDeployed.contains(plain) || referredTo(state.properties().values().stream()
-                .filter(it -> it.value().contains(plain) && Name.of(it.name()).isReadWith(profiles)).map(Property::value))
+                .filter(it -> it.value().contains(plain) && ParsedName.of(it.name()).isReadWith(profiles)).map(Property::value))
                 .contains(plain);
     }
 
@@ -131,7 +131,7 @@ final class UnreadableSecrets implements LivePart {
     }
 
     @Override
-    public CompletableFuture<Void> update(SeenState state) {
+    public CompletableFuture<Void> update(StateWithTrial state) {
         SortedMap<String, String> reasons = reasons(state);
         reasons.forEach((name, reason) -> {
             if (!logged.contains(name)) {
@@ -152,7 +152,7 @@ final class UnreadableSecrets implements LivePart {
         Map<String, List<String>> byReason = new TreeMap<>();
         reasons(phase.values().state().get()).forEach(
                 (name, reason) -> byReason.computeIfAbsent(reason, it -> new ArrayList<>())
-                        .add(Name.of(name).withoutProfile()));
+                        .add(ParsedName.of(name).withoutProfile()));
         return byReason.entrySet().stream()
                 .map(it -> new RejectedValues("the application", "a secret " + it.getKey(), it.getValue()));
     }

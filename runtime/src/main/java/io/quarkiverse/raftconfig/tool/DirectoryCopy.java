@@ -31,20 +31,21 @@ final class DirectoryCopy {
     /**
      * @param target null for a directory beside the original, with the time in its name
      * @return the path of the copy
-     * @throws Recover.RefusedException if the copy fails
+     * @throws ClusterRecovery.RefusedException if the copy fails
      */
-    static Path of(Path directory, @Nullable Path target, Instant now) throws Recover.RefusedException {
+    static Path of(Path directory, @Nullable Path target, Instant now) throws ClusterRecovery.RefusedException {
         try {
             Path from = directory.toRealPath();
             Path to = target != null ? target.toAbsolutePath() : beside(from, now);
             if (Files.exists(to)) {
-                throw new Recover.RefusedException(to + " already exists. Choose another path with --backup. Nothing was "
-                        + "changed.");
+                throw new ClusterRecovery.RefusedException(
+                        to + " already exists. Choose another path with --backup. Nothing was "
+                                + "changed.");
             }
             copy(from, to);
             return to;
         } catch (IOException e) {
-            throw new Recover.RefusedException(
+            throw new ClusterRecovery.RefusedException(
                     "No copy of the directory could be made: " + describe(e) + ". Nothing was changed. Use --backup to choose "
                             + "a path with enough space.");
         }

@@ -10,12 +10,12 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.disk.MapDbLibrary;
+import io.quarkiverse.raftconfig.cluster.disk.MapDbAvailability;
 import io.quarkiverse.raftconfig.cluster.disk.OfflineStore;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
-import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.raft.codec.SharedSecret;
-import io.quarkiverse.raftconfig.tool.Arguments.WrongException;
+import io.quarkiverse.raftconfig.tool.ToolArguments.WrongException;
 
 /**
  * The offline command line:
@@ -64,28 +64,28 @@ public final class RaftConfigTool {
      */
     static int run(String[] args, Map<String, String> environment, PrintStream out, PrintStream err) {
         try {
-            if (Arguments.wantToken(args)) {
+            if (ToolArguments.wantToken(args)) {
                 printToken(environment.get(SECRET), out);
                 return DONE;
             }
-            Arguments arguments = Arguments.of(args);
-            if (MapDbLibrary.IS_MISSING) {
-                err.println(MapDbLibrary.HOW_TO_ADD + ", or use the tool of a member.");
+            ToolArguments arguments = ToolArguments.of(args);
+            if (MapDbAvailability.IS_MISSING) {
+                err.println(MapDbAvailability.HOW_TO_ADD + ", or use the tool of a member.");
                 return UNUSABLE;
-            } else if (arguments.command() == Arguments.Command.VERIFY) {
+            } else if (arguments.command() == ToolArguments.Command.VERIFY) {
                 verify(arguments, out);
             } else {
-                Recover.run(arguments, Instant.now(), out);
+                ClusterRecovery.run(arguments, Instant.now(), out);
             }
             return DONE;
         } catch (WrongException e) {
             err.println(e.getMessage());
-            err.println(Arguments.USAGE);
+            err.println(ToolArguments.USAGE);
             return WRONG_ARGUMENTS;
         } catch (StoreDamagedException e) {
             err.println(e.getMessage());
             return DAMAGED;
-        } catch (Recover.RefusedException e) {
+        } catch (ClusterRecovery.RefusedException e) {
             err.println(e.getMessage());
             return REFUSED;
         } catch (IllegalStateException e) {
@@ -98,9 +98,9 @@ public final class RaftConfigTool {
         }
     }
 
-    private static void verify(Arguments arguments, PrintStream out) throws IOException {
+    private static void verify(ToolArguments arguments, PrintStream out) throws IOException {
         try (OfflineStore store = OfflineStore.openReadOnly(arguments.directory())) {
-            Findings.of(arguments.directory(), store).print(out);
+            DataDirectoryReport.of(arguments.directory(), store).print(out);
         }
         out.println(
                 "Intact: image, journal, every record and the snapshot match their checksums, and all entries can be applied.");
@@ -117,6 +117,6 @@ public final class RaftConfigTool {
         if (!problems.isEmpty()) {
             throw new WrongException(problems.get(0));
         }
-        out.println(FollowToken.of(secret).text());
+        out.println(SharedFollowerToken.of(secret).text());
     }
 }

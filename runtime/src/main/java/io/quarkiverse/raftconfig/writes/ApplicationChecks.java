@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -48,7 +48,7 @@ public interface ApplicationChecks {
 
     /** The element of a list or map that contains {@code name}; the plain name if there is none. */
     default String elementAround(String name) {
-        return Name.of(name).withoutProfile();
+        return ParsedName.of(name).withoutProfile();
     }
 
     /** Whether {@link #problemsOfNextStart} could find one because of {@code change}. Must not block. */

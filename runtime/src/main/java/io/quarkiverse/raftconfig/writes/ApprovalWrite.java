@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /** Makes the changes of a proposal, and removes it. */
 public final class ApprovalWrite extends WriteKind {
@@ -49,7 +49,7 @@ public final class ApprovalWrite extends WriteKind {
 
     @Override
     Write withChanges(Write write, WriteContext context) {
-        VisibleState state = context.visible();
+        ClientVisibleState state = context.visible();
         Proposal proposal = state.proposal(proposalRevision);
         if (proposal == null || !state.holds(proposal)) {
             throw new RevisionMismatch(proposal == null ? Outcome.WHOLE_STATE : proposal.names().get(0), state.revision());
@@ -73,7 +73,7 @@ public final class ApprovalWrite extends WriteKind {
     /** An approved retirement also removes tokens, which need no check. */
     @Override
     Stream<Change> checkedInternal(Write write) {
-        return write.internal().stream().filter(it -> !Token.isStored(it.name()));
+        return write.internal().stream().filter(it -> !StoredToken.isStored(it.name()));
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class ApprovalWrite extends WriteKind {
     @Override
     @Nullable
     CompletedWrite findInHistory(Write write, long revision, WriteContext context) {
-        VisibleState state = context.visible();
+        ClientVisibleState state = context.visible();
         Proposal proposal = state.endedProposals().filter(it -> it.end().revision() == revision).map(Proposal.Ended::proposal)
                 .filter(it -> it.revision() == proposalRevision).findFirst().orElse(null);
         if (proposal == null) {

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.smallrye.mutiny.Uni;
 
@@ -108,8 +108,8 @@ public final class AuditLog {
     }
 
     private static String what(String name, boolean isRemoved) {
-        if (Token.isStored(name)) {
-            return "withdraw the token " + Token.idIn(name);
+        if (StoredToken.isStored(name)) {
+            return "withdraw the token " + StoredToken.idIn(name);
         } else if (Proposal.isStored(name)) {
             return (isRemoved ? "end the proposal for " : "propose a change of ")
                     + Plans.nameOf(Proposal.nameOf(name));

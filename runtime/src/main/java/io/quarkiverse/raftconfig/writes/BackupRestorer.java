@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RestorePart;
 import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
@@ -62,7 +62,7 @@ record BackupRestorer(NodeCalls calls, WriteValidator validator) {
 
     /** So that every member can read {@code state} in a snapshot. */
     private static int levelNeededFor(PublishedState state) {
-        if (Token.wereIn(state)) {
+        if (StoredToken.wereIn(state)) {
             return FeatureLevel.APPLICATION_TOKENS;
         } else if (Plans.areOfState(state)) {
             return FeatureLevel.PLANS_OF_STATE;

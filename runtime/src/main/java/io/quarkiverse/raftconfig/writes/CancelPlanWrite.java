@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /** Cancels what is planned for one property. */
 public final class CancelPlanWrite extends WriteKind {
@@ -39,7 +39,7 @@ public final class CancelPlanWrite extends WriteKind {
     }
 
     @Override
-    CompletedWrite result(Write write, Outcome outcome, WriteContext before, VisibleState after) {
+    CompletedWrite result(Write write, Outcome outcome, WriteContext before, ClientVisibleState after) {
         return OutcomeDecoder.ofTransaction(write, (Outcome.Applied) outcome, before)
                 .cancelling(Stream.ofNullable(before.visible().planOf(name)).toList());
     }
@@ -53,7 +53,7 @@ public final class CancelPlanWrite extends WriteKind {
     @Override
     @Nullable
     CompletedWrite findInHistory(Write write, long revision, WriteContext context) {
-        VisibleState state = context.visible();
+        ClientVisibleState state = context.visible();
         Proposal proposal = state.proposalMadeAt(revision);
         if (proposal != null) {
             return proposal.names().equals(List.of(name)) ? CompletedWrite.of(proposal, true) : null;

@@ -14,11 +14,11 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.properties.name.Flags;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.name.Passwords;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
@@ -67,9 +67,9 @@ final class CheckRequests {
      */
     static CompletableFuture<Verdicts> hidingOtherApplications(Write write, CompletableFuture<Verdicts> verdicts) {
         String by = write.transaction().by();
-        String application = by.substring(0, Math.max(0, by.indexOf(Question.Write.NAME_END)));
+        String application = by.substring(0, Math.max(0, by.indexOf(FeedRequest.Write.NAME_END)));
         List<String> names = write.origin() != Write.Origin.FOLLOWER ? List.of() : write.concerned().map(Change::name).toList();
-        if (names.isEmpty() || !names.stream().allMatch(name -> application.equals(Name.of(name).profile()))) {
+        if (names.isEmpty() || !names.stream().allMatch(name -> application.equals(ParsedName.of(name).profile()))) {
             return verdicts;
         }
         return verdicts.thenApply(all -> all.seenBy(application))
@@ -107,8 +107,8 @@ final class CheckRequests {
 
     /** A shared name may be the secret of an application without flags. */
     private static boolean isOwnAndNoFlag(String name, String value) {
-        String profile = Flags.isName(name) ? Name.of(name).profile() : null;
-        return profile != null && PropertyName.canNameApplication(profile) && !value.isEmpty() && !Flags.isValue(value)
+        String profile = FeatureFlags.isName(name) ? ParsedName.of(name).profile() : null;
+        return profile != null && PropertyName.canNameApplication(profile) && !value.isEmpty() && !FeatureFlags.isValue(value)
                 && !EncryptedValue.isEncrypted(value);
     }
 
@@ -118,7 +118,7 @@ final class CheckRequests {
             if (value != null && hidden.contains(it.name())) {
                 value = isOwnAndNoFlag(it.name(), value) ? Inquiry.NO_FLAG : SecretWrites.PLACEHOLDER;
             } else if (value != null && isSecret.test(it.name())) {
-                value = Passwords.replaced(value);
+                value = EmbeddedPasswords.replaced(value);
             }
             return new Change(it.name(), value, Expectation.none());
         }).toList();

@@ -16,21 +16,21 @@ import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.RaftConfigException;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowersWrites;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.InSession;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -42,7 +42,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
  * <p>
  * An idempotency key stays as it is: the retry of a write may take another way to the members, and must be recognized.
  *
- * @param prefixes as in {@link Name#isBelow}
+ * @param prefixes as in {@link ParsedName#isBelow}
  * @param writer of this member
  * @param state of this member
  */
@@ -56,14 +56,14 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
     public CompletionStage<Accepted> accepted(@Nullable String follower, byte[] sent, Purpose purpose, long timeoutMillis) {
         return CompletableFuture.completedFuture(sent).thenCompose(bytes -> {
             Command command = CommandCodec.decode(bytes);
-            StampedCommand inner = command instanceof InSession inSession ? inSession.write()
+            StampedCommand inner = command instanceof SessionCommand sessionCommand ? sessionCommand.write()
                     : command instanceof StampedCommand stamped && stamped.idempotencyKey() != null ? stamped : null;
             if (inner == null) {
                 throw refused("followers can only send single writes that can be repeated");
             }
             StampedCommand named = named(follower, inner);
-            Command accepted = command instanceof InSession inSession
-                    ? new InSession(inSession.session(), inSession.serial(), inSession.begunAfter(), named)
+            Command accepted = command instanceof SessionCommand sessionCommand
+                    ? new SessionCommand(sessionCommand.session(), sessionCommand.serial(), sessionCommand.begunAfter(), named)
                     : named;
             Write write = permitted(named, Duration.ofMillis(timeoutMillis))
                     .with(Write.Option.DRY_RUN, purpose == Purpose.DRY_RUN);
@@ -91,8 +91,8 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
 
     /** A follower names itself in its writes, and others may pass them on. */
     private static StampedCommand named(@Nullable String follower, StampedCommand write) {
-        String by = write.by().indexOf(Question.Write.NAME_END) >= 0 ? write.by()
-                : (follower == null ? ANYONE : follower) + Question.Write.NAME_END + write.by();
+        String by = write.by().indexOf(FeedRequest.Write.NAME_END) >= 0 ? write.by()
+                : (follower == null ? ANYONE : follower) + FeedRequest.Write.NAME_END + write.by();
         return write.named(CallerName.of(by)).stamped(Transaction.Stamp.NONE);
     }
 
@@ -140,10 +140,11 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
         String name = Plans.nameOf(stored);
         String shown = PropertyName.printable(InternalNames.propertyOf(stored));
         NameRules names = writer.get().validator().names();
-        if (!names.isCovered(name, it -> prefixes.stream().anyMatch(prefix -> Name.isBelow(prefix, it)))) {
+        if (!names.isCovered(name, it -> prefixes.stream().anyMatch(prefix -> ParsedName.isBelow(prefix, it)))) {
             // The holder of a token gets here only with its own names, and must not learn those of others.
-            String profile = Name.of(name).profile();
-            List<String> allowed = prefixes.stream().filter(it -> profile == null || profile.equals(Name.of(it).profile()))
+            String profile = ParsedName.of(name).profile();
+            List<String> allowed = prefixes.stream()
+                    .filter(it -> profile == null || profile.equals(ParsedName.of(it).profile()))
                     .toList();
             throw refused("followers may not write " + shown + ". Allowed prefixes"
                     + (profile == null ? "" : " with this profile") + ": "

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /** Makes the command of a write that has passed its rules: with the internal names of plans and proposals, in clear text. */
-record CommandEncoder(Node node, Encryption encryption) {
+record CommandEncoder(Node node, SecretEncryption encryption) {
     /** The command that makes the changes of {@code write}, or plans them. */
     StampedCommand encode(Write write, WriteContext context) {
         return write.kind().encode(write, context, this);
@@ -62,10 +62,10 @@ record CommandEncoder(Node node, Encryption encryption) {
         if (schedule.isNow()) {
             return write.transaction();
         } else if (node.status().reads(FeatureLevel.PLANS_OF_STATE)) {
-            return context.clear().planned(write.transaction(), schedule.at(), schedule.until(), false);
+            return context.decrypted().planned(write.transaction(), schedule.at(), schedule.until(), false);
         }
         Instant begin = schedule.begin(Instant.ofEpochMilli(node.wallClockMillis()));
-        return context.clear().planned(write.transaction(), schedule.isLater() ? PlannedTime.at(begin) : null,
+        return context.decrypted().planned(write.transaction(), schedule.isLater() ? PlannedTime.at(begin) : null,
                 schedule.until() == null ? null : PlannedTime.at(schedule.until().from(begin)), true);
     }
 
@@ -74,7 +74,7 @@ record CommandEncoder(Node node, Encryption encryption) {
      * earlier versions could not decrypt them then (ADR 0094).
      */
     Transaction withBegunDurations(Transaction command, Predicate<String> isSecret) {
-        if (!encryption.isOn() || !Plans.areMadeBy(command) || !Encryption.hasSecret(command, isSecret)
+        if (!encryption.isOn() || !Plans.areMadeBy(command) || !SecretEncryption.hasSecret(command, isSecret)
                 || !(node instanceof MemberNode member && member.knowsLogTime())) {
             return command;
         }

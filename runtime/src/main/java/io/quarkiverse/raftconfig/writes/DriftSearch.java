@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /**
  * {@link WriteRule#DRIFT}: finds what others have changed among the properties that an import would change. A property shows by
@@ -39,7 +39,7 @@ public final class DriftSearch {
 
     public DriftSearch(ImportSourceMarks marks) {
         this.marks = marks;
-        VisibleState state = marks.state;
+        ClientVisibleState state = marks.state;
         ImportSourceMarks.LastImport last = marks.last;
         this.base = state.lastingAt(last == null ? state.revision() : Math.max(last.revision(), state.oldestRevision() - 1));
         this.lost = last == null ? 0 : last.count() - marks.markedIn(base).count();

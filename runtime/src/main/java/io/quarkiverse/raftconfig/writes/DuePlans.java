@@ -18,8 +18,8 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.NextPlanStep;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Plans;
@@ -41,7 +41,7 @@ public final class DuePlans {
     private final Supplier<PublishedState> state;
     private final BooleanSupplier leads;
     private final Supplier<Writer> writer;
-    private final Encryption encryption;
+    private final SecretEncryption encryption;
     private final Supplier<Clocks> clocks;
     private final IntSupplier stops;
     private final Timer timer;
@@ -69,7 +69,7 @@ public final class DuePlans {
      * @param writer needed for the first plan that is due
      * @param stops as {@link io.quarkiverse.raftconfig.cluster.node.Node#stops}
      */
-    public DuePlans(Supplier<PublishedState> state, BooleanSupplier leads, Supplier<Writer> writer, Encryption encryption,
+    public DuePlans(Supplier<PublishedState> state, BooleanSupplier leads, Supplier<Writer> writer, SecretEncryption encryption,
             Supplier<Clocks> clocks, IntSupplier stops, Timer timer) {
         this.state = state;
         this.leads = leads;
@@ -145,8 +145,8 @@ public final class DuePlans {
             stopsKnown = stops.getAsInt();
             revisionAfterStop = now.revision();
         }
-        ClearState clear = encryption.clear(now);
-        NextPlanStep afterStop = revisionAfterStop == 0 ? null : clear.afterStop(time, revisionAfterStop);
+        DecryptedState decrypted = encryption.decrypted(now);
+        NextPlanStep afterStop = revisionAfterStop == 0 ? null : decrypted.afterStop(time, revisionAfterStop);
         if (afterStop != null) {
             // Nothing is due before it. If it has just failed, it is repeated after a pause.
             return postponed.isEmpty() ? afterStop : null;
@@ -156,7 +156,7 @@ public final class DuePlans {
         without.addAll(waiting(now));
         // The clear state lacks the plans that this node can't decrypt.
         NextPlanStep obsolete = NextPlanStep.obsolete(now, without);
-        return obsolete != null ? obsolete : clear.due(time, without);
+        return obsolete != null ? obsolete : decrypted.due(time, without);
     }
 
     private void write(NextPlanStep due) {

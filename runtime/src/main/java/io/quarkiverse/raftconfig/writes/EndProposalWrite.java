@@ -1,9 +1,9 @@
 package io.quarkiverse.raftconfig.writes;
 
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /** Rejects or withdraws a proposal. No property changes, so it has no rules. */
 public final class EndProposalWrite extends WriteKind {
@@ -19,7 +19,7 @@ public final class EndProposalWrite extends WriteKind {
 
     @Override
     Write withChanges(Write write, WriteContext context) {
-        VisibleState state = context.visible();
+        ClientVisibleState state = context.visible();
         Proposal proposal = state.proposal(proposalRevision);
         if (proposal == null) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());

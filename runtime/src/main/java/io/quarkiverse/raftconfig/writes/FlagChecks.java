@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.name.Flags;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -36,19 +36,19 @@ public final class FlagChecks {
     public @Nullable String problem(Change change) {
         String name = change.name();
         String value = change.value();
-        if (value == null || !Flags.isName(name)) {
+        if (value == null || !FeatureFlags.isName(name)) {
             return null;
         }
         boolean isNew = stored.get(name).isEmpty();
         // A new own value takes the place of the shared one.
-        String replacedName = isNew ? Name.of(name).withoutProfile() : name;
+        String replacedName = isNew ? ParsedName.of(name).withoutProfile() : name;
         String replaced = isRemoved.test(replacedName) ? null : storedFlag(replacedName);
-        if (!Flags.isValue(value)) {
+        if (!FeatureFlags.isValue(value)) {
             String problem = replaced == null ? null : validator.values().problemOfFlag(value);
             return problem == null ? null
                     : problem + ". " + PropertyName.printable(replacedName)
                             + " holds a flag; to store something else, remove it first";
-        } else if (replaced != null && !Flags.isBoolean(replaced) && !value.contains("{")) {
+        } else if (replaced != null && !FeatureFlags.isBoolean(replaced) && !value.contains("{")) {
             // Each evaluation would fail. The value may even be the name of a variant, such as "on" or "50%".
             return "would become a boolean flag, but the variants of " + PropertyName.printable(replacedName)
                     + " have another type. "
@@ -60,20 +60,23 @@ public final class FlagChecks {
 
     /** Decrypted; null if {@code name} holds no flag. */
     public @Nullable String storedFlag(String name) {
-        return stored.get(name).map(validator.encryption()::clear).map(Property::value).filter(Flags::isValue).orElse(null);
+        return stored.get(name).map(validator.encryption()::clear).map(Property::value).filter(FeatureFlags::isValue)
+                .orElse(null);
     }
 
     /** Of two names that differ only by quotes, one would have no effect. */
     private @Nullable String problemOfSecondName(String name) {
-        String other = names.computeIfAbsent(Flags.profileOf(name), this::storedByKey).putIfAbsent(Flags.keyOf(name), name);
+        String other = names.computeIfAbsent(FeatureFlags.profileOf(name), this::storedByKey)
+                .putIfAbsent(FeatureFlags.keyOf(name), name);
         return other == null || other.equals(name) ? null
                 : "is the same flag as " + PropertyName.printable(other) + ". Use that name, or remove it";
     }
 
     private Map<String, String> storedByKey(String profile) {
         Map<String, String> byKey = new HashMap<>();
-        stored.after(profile + Flags.PREFIX, null).filter(it -> Flags.isValue(it.value()) && !isRemoved.test(it.name()))
-                .forEach(it -> byKey.put(Flags.keyOf(it.name()), it.name()));
+        stored.after(profile + FeatureFlags.PREFIX, null)
+                .filter(it -> FeatureFlags.isValue(it.value()) && !isRemoved.test(it.name()))
+                .forEach(it -> byKey.put(FeatureFlags.keyOf(it.name()), it.name()));
         return byKey;
     }
 }

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 
 /**
  * Where an imported file comes from. The comment of the import begins with a <em>mark</em>, and each property keeps the comment
@@ -47,6 +47,6 @@ public record ImportSource(String name, @Nullable String commit, String prefix) 
     }
 
     boolean covers(String property) {
-        return Name.isBelow(prefix, property);
+        return ParsedName.isBelow(prefix, property);
     }
 }

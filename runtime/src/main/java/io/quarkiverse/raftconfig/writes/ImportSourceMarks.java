@@ -14,15 +14,15 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /** Finds the marks of an {@link ImportSource} in one state, and decides which ones its next import leaves. */
 public final class ImportSourceMarks {
     final ImportSource source;
-    final VisibleState state;
+    final ClientVisibleState state;
     final NameRules names;
     /** Without temporary values, as an import sees it. */
     final ConfigTable now;
@@ -41,7 +41,7 @@ public final class ImportSourceMarks {
     public record Marked(String comment, List<Change> confirmed) {
     }
 
-    public ImportSourceMarks(ImportSource source, VisibleState state, NameRules names) {
+    public ImportSourceMarks(ImportSource source, ClientVisibleState state, NameRules names) {
         this.source = source;
         this.state = state;
         this.names = names;

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /** The kinds of writes whose caller lists the changes. They share the way to recognize a retry. */
 abstract sealed class ListedChangesWrite extends WriteKind
@@ -50,7 +50,7 @@ abstract sealed class ListedChangesWrite extends WriteKind
             forms.removeIf(it -> !write.schedule().isNow() && it.changes().stream().anyMatch(change -> change.value() != null));
         } else if (asked.changes().stream().allMatch(it -> it.value() == null)) {
             // To remove absent properties needs no plan.
-            forms.add(ClearState.EMPTY.planned(asked, write.schedule().at(), write.schedule().until(), false));
+            forms.add(DecryptedState.EMPTY.planned(asked, write.schedule().at(), write.schedule().until(), false));
         }
         return forms.stream().flatMap(it -> context.encryption().copies(it, marked).stream())
                 // A write that has stored these values in clear text was another one.
@@ -63,12 +63,12 @@ abstract sealed class ListedChangesWrite extends WriteKind
         if (write.is(Write.Option.PROPOSED)) {
             return null;
         }
-        VisibleState state = context.visible();
+        ClientVisibleState state = context.visible();
         Revision made = state.findRevision(revision);
         if (made == null || state.planEvents(revision).isEmpty() || made.changes().isEmpty() != write.schedule().isLater()) {
             return null;
         }
-        Map<String, Outcome.Result> clear = OutcomeDecoder.resultsInHistory(revision, context.clear());
+        Map<String, Outcome.Result> clear = OutcomeDecoder.resultsInHistory(revision, context.decrypted());
         Map<String, Outcome.Result> shown = write.schedule().isLater() ? clear
                 : OutcomeDecoder.resultsInHistory(revision, state);
         List<Outcome.Result> results = new ArrayList<>();

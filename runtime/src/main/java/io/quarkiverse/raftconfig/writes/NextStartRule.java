@@ -7,7 +7,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
@@ -52,14 +52,14 @@ public record NextStartRule(ApplicationChecks values) {
         List<Change> changes = new ArrayList<>(outcome.succeeded() ? transaction.changes() : transaction.otherwise());
         changes.addAll(write.internal());
         boolean isTemporary = write.schedule().until() != null;
-        ClearState state = context.clear();
+        DecryptedState state = context.decrypted();
         List<Violation> problems = problems(changes, isTemporary, state);
         return exemptsRollback && !problems.isEmpty() && write.kind() instanceof ApprovalWrite
                 && isProposedRollback(ApprovalWrite.proposalOf(write), changes, isTemporary, state) ? List.of() : problems;
     }
 
     /** A proposal does not store its kind. If it broke this rule when it was made, it is a rollback: others were rejected. */
-    public boolean isProposedRollback(long proposal, List<Change> changes, boolean isTemporary, ClearState state) {
+    public boolean isProposedRollback(long proposal, List<Change> changes, boolean isTemporary, DecryptedState state) {
         return state.reaches(proposal) && !problems(changes, isTemporary, state.asOf(proposal)).isEmpty();
     }
 
@@ -69,7 +69,7 @@ public record NextStartRule(ApplicationChecks values) {
      * @param changes may store the ends of some of them
      * @param isTemporary whether all of them end
      */
-    public List<Violation> problems(List<Change> changes, boolean isTemporary, ClearState state) {
+    public List<Violation> problems(List<Change> changes, boolean isTemporary, DecryptedState state) {
         List<Violation> now = values.problemsOfNextStart(
                 changes.stream().filter(it -> !InternalNames.contain(it.name())).toList(), state.after(List.of()));
         List<Change> ends = !now.isEmpty() || isTemporary ? List.of()

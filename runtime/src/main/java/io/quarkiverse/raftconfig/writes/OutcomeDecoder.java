@@ -15,13 +15,13 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /** The reverse of {@link CommandEncoder}: turns the outcome of a command into the result of the write that the caller meant. */
 final class OutcomeDecoder {
@@ -33,12 +33,12 @@ final class OutcomeDecoder {
      * @param before the state against which the write was checked
      * @param after a state that has the outcome
      */
-    static CompletedWrite decode(Write write, Outcome outcome, WriteContext before, VisibleState after) {
+    static CompletedWrite decode(Write write, Outcome outcome, WriteContext before, ClientVisibleState after) {
         return write.is(Write.Option.PROPOSED) ? ofProposal((Outcome.Applied) outcome, after)
                 : write.kind().result(write, outcome, before, after);
     }
 
-    private static CompletedWrite ofProposal(Outcome.Applied applied, VisibleState after) {
+    private static CompletedWrite ofProposal(Outcome.Applied applied, ClientVisibleState after) {
         List<Property> parts = applied.results().stream().map(Outcome.Result::property).filter(Objects::nonNull).toList();
         Proposal made = parts.isEmpty() ? after.proposalMadeAt(applied.revision()) : Proposal.in(parts).get(0);
         return CompletedWrite.of(Objects.requireNonNull(made, "a proposal in the history"), applied.repeated());
@@ -50,7 +50,7 @@ final class OutcomeDecoder {
     }
 
     /** By name, what {@code revision} has written, or planned to begin. */
-    static Map<String, Outcome.Result> resultsInHistory(long revision, VisibleState state) {
+    static Map<String, Outcome.Result> resultsInHistory(long revision, ClientVisibleState state) {
         Revision made = Objects.requireNonNull(state.findRevision(revision));
         Map<String, Outcome.Result> results = new LinkedHashMap<>();
         made.changes().forEach(it -> results.put(it.name(), new Outcome.Result(it.name(), it.after(), it.before() != null)));
@@ -96,7 +96,7 @@ final class OutcomeDecoder {
 
     /** A later write of a property cancels what is planned for it; a new end only replaces the earlier one. */
     static List<PlannedChange> cancelledPlans(Write write, Outcome.Applied outcome, WriteContext before,
-            VisibleState after) {
+            ClientVisibleState after) {
         Set<String> changed = outcome.results().stream().filter(it -> it.property() != null || it.existed())
                 .map(it -> Plans.nameOf(it.name())).collect(Collectors.toSet());
         if (outcome.repeated() || changed.isEmpty()) {

@@ -10,9 +10,9 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /**
  * {@link WriteRule#REQUIRED_TRIAL}: rejects new values of the properties in {@code names.trial} if the write has no trial. In
@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.properties.state.VisibleState;
  */
 public record RequiredTrials(WriteValidator validator) {
     /** The same write, unless it must be tried first. If an administrator leaves out its trial, the comment says so. */
-    Write checked(Write write, VisibleState state) {
+    Write checked(Write write, ClientVisibleState state) {
         TrialBeforeWrite trial = write.trial();
         if (trial != null && trial.leavesOut()) {
             write.rights().requireAdmin("a trial that leaves out applications");
@@ -38,7 +38,7 @@ public record RequiredTrials(WriteValidator validator) {
     }
 
     /** Why {@code change} needs a trial that {@code write} does not have; null if it needs none. */
-    public @Nullable String problem(Change change, Write write, VisibleState state) {
+    public @Nullable String problem(Change change, Write write, ClientVisibleState state) {
         boolean isPlan = Plans.isPlan(change.name());
         if ((write.trial() != null && !isPlan) || write.is(Write.Option.WITHOUT_TRIAL) || !validator.needsTrial(change.name())
                 || isKnown(change, state)) {
@@ -54,7 +54,7 @@ public record RequiredTrials(WriteValidator validator) {
     }
 
     /** Whether the property has this value, or had it before the last change. The values of secrets are not compared. */
-    private boolean isKnown(Change change, VisibleState state) {
+    private boolean isKnown(Change change, ClientVisibleState state) {
         String value = change.value();
         if (value != null && validator.names().isSecret(change.name(), value)) {
             return false;

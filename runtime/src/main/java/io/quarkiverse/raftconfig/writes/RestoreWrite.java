@@ -8,10 +8,10 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.Plans;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Restores a backup into an empty cluster. It has no single command: {@link BackupRestorer} sends it in parts. */
@@ -37,11 +37,11 @@ public final class RestoreWrite extends WriteKind {
     /** A damaged plan is no reason to reject a backup: it can be cancelled afterwards. No rule concerns tokens. */
     @Override
     Write withChanges(Write write, WriteContext context) {
-        Encryption encryption = context.encryption();
+        SecretEncryption encryption = context.encryption();
         ValueDecrypter values = new ValueDecrypter(encryption);
         List<Change> changes = new ArrayList<>();
         for (Property property : backup.state().properties().values()) {
-            if (!Token.isStored(property.name()) && (!Plans.isPlan(property.name()) || !encryption.isDamaged(property))) {
+            if (!StoredToken.isStored(property.name()) && (!Plans.isPlan(property.name()) || !encryption.isDamaged(property))) {
                 changes.add(new Change(property.name(), values.decrypt(property), Expectation.none()));
             }
         }

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
@@ -32,12 +32,12 @@ public final class RetirementWrite extends WriteKind {
     @Override
     Write withChanges(Write write, WriteContext context) {
         PublishedState state = context.stored();
-        String prefix = Name.withProfile(application, "");
+        String prefix = ParsedName.withProfile(application, "");
         List<Change> changes = new ArrayList<>();
         state.properties().keySet().stream().filter(name -> Plans.nameOf(name).startsWith(prefix))
                 .forEach(name -> changes.add(new Change(name, null, Expectation.none())));
         Proposal.in(state).stream().filter(it -> it.isBelow(prefix)).forEach(it -> changes.addAll(it.removal()));
-        Token.in(state).stream().filter(it -> it.scope().application().equals(application))
+        StoredToken.in(state).stream().filter(it -> it.scope().application().equals(application))
                 .forEach(it -> changes.add(it.withdrawal()));
         if (changes.isEmpty()) {
             throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND, "The store has nothing of the application " + application);

@@ -9,12 +9,12 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /**
@@ -42,7 +42,7 @@ record RetryDetector(NodeCalls calls, long keysAgeMillis) {
 
     /** A node with the token of one application has idempotency keys of its own, and does not see those of others. */
     Write withScopedKey(Write write) {
-        Scope scope = calls.scope();
+        TokenScope scope = calls.scope();
         String key = write.transaction().idempotencyKey();
         return scope == null || key == null ? write : write.with(write.transaction().withKey(scope.keyOf(key)));
     }
@@ -102,7 +102,7 @@ record RetryDetector(NodeCalls calls, long keysAgeMillis) {
     }
 
     private @Nullable CompletedWrite byFingerprint(Write write, long revision, WriteContext context) {
-        VisibleState state = context.visible();
+        ClientVisibleState state = context.visible();
         // A follower adds its name to the author, which the fingerprint does not cover.
         Revision made = revision < state.oldestRevision() ? null : state.findRevision(revision);
         for (StampedCommand command : write.kind().firstCommands(write, revision, context, this)) {

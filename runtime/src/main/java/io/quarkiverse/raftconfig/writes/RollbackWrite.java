@@ -28,9 +28,10 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -43,7 +44,6 @@ import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /** Returns the properties below a prefix, and their plans, to an earlier revision. */
 public final class RollbackWrite extends WriteKind {
@@ -127,14 +127,14 @@ public final class RollbackWrite extends WriteKind {
     }
 
     @Override
-    void committed(Write write, Encryption encryption, PublishedState after) {
+    void committed(Write write, SecretEncryption encryption, PublishedState after) {
         if (!write.is(Write.Option.PROPOSED)) {
             encryption.broughtBack("a rollback", after);
         }
     }
 
     @Override
-    CompletedWrite result(Write write, Outcome outcome, WriteContext before, VisibleState after) {
+    CompletedWrite result(Write write, Outcome outcome, WriteContext before, ClientVisibleState after) {
         Outcome.RolledBack done = outcome instanceof Outcome.Applied applied
                 ? new Outcome.RolledBack(applied.revision(), write.concerned().findAny().isPresent(), applied.repeated())
                 : (Outcome.RolledBack) outcome;
@@ -146,7 +146,7 @@ public final class RollbackWrite extends WriteKind {
         return CompletedWrite.of(done, InternalNames.without(changes), PlanEvent.in(preview, before.now().logMillis()));
     }
 
-    private static CompletedWrite resultOf(Outcome.RolledBack outcome, VisibleState after) {
+    private static CompletedWrite resultOf(Outcome.RolledBack outcome, ClientVisibleState after) {
         Revision made = outcome.revision() < after.oldestRevision() ? null : after.findRevision(outcome.revision());
         return CompletedWrite.of(outcome, !outcome.changed() ? List.of() : made == null ? null : made.changes(),
                 outcome.changed() && made != null ? after.planEvents(outcome.revision()) : List.of());
@@ -173,7 +173,7 @@ public final class RollbackWrite extends WriteKind {
     @Override
     @Nullable
     CompletedWrite findInHistory(Write write, long revision, WriteContext context) {
-        ClearState state = context.clear();
+        DecryptedState state = context.decrypted();
         CompletedWrite made = resultOf(new Outcome.RolledBack(revision, true, true), context.visible());
         if (toRevision >= revision) {
             return null;

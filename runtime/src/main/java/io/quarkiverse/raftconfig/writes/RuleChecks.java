@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
@@ -198,7 +198,8 @@ final class RuleChecks {
     /** An import may have plans, because older exports have them. */
     private static void refuseReservedNames(Write write) {
         // The name of a token is rejected as an invalid one.
-        List<String> names = write.changes().map(Change::name).filter(it -> InternalNames.contain(it) && !Token.isStored(it))
+        List<String> names = write.changes().map(Change::name)
+                .filter(it -> InternalNames.contain(it) && !StoredToken.isStored(it))
                 .toList();
         if (write.origin() == Write.Origin.HTTP) {
             WriteErrors.refuse(names.stream().filter(Proposal::isStored).map(it -> new Violation(PropertyName.printable(it),

@@ -23,14 +23,14 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.secrets.ValueKey;
+import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.Scope;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Finds the running applications that read a secret, and could not decrypt it. May block. */
@@ -50,17 +50,17 @@ record SecretReaders(Node node, WriteValidator validator) {
             WriteErrors.refuse(keysAt(rollback, context).entrySet().stream()
                     .flatMap(it -> withoutKey(it.getKey(), it.getValue(), verdicts).stream()).toList());
         } else if (!names.isEmpty()) {
-            ValueKey key = validator.encryption().choose(context.stored()).key();
+            EncryptionKey key = validator.encryption().choose(context.stored()).key();
             WriteErrors.refuse(key == null ? List.of() : withoutKey(key.id(), names, verdicts));
         }
     }
 
     /** The shared secrets among {@code names} that an application reads although one of its tokens excludes them. */
     private List<Violation> withheld(List<String> names, WriteContext context, Verdicts verdicts) {
-        List<Scope> scopes = Token.in(context.stored()).stream().map(Token::scope).toList();
+        List<TokenScope> scopes = StoredToken.in(context.stored()).stream().map(StoredToken::scope).toList();
         List<Violation> violations = new ArrayList<>();
         for (String name : names) {
-            Set<String> excluded = scopes.stream().filter(it -> it.excludesSecret(name)).map(Scope::application)
+            Set<String> excluded = scopes.stream().filter(it -> it.excludesSecret(name)).map(TokenScope::application)
                     .collect(Collectors.toSet());
             List<String> readers = caveats().keySet().stream()
                     .filter(build -> excluded.contains(build.application()) && reads(build, name, verdicts))
@@ -78,18 +78,18 @@ record SecretReaders(Node node, WriteValidator validator) {
 
     /** Null unless the removal of the own property {@code name} leaves its application with a shared secret that it lacks. */
     private @Nullable Violation revealedBy(String name, WriteContext context, Verdicts verdicts) {
-        String application = Name.of(name).profile();
-        String plain = Name.of(name).withoutProfile();
+        String application = ParsedName.of(name).profile();
+        String plain = ParsedName.of(name).withoutProfile();
         if (application == null || context.visible().find(name) == null) {
             return null;
         }
         return verdicts.findings(name).entrySet().stream()
                 .filter(it -> it.getKey().application().equals(application) && it.getValue().usage().isUsed())
                 .flatMap(it -> Stream.concat(it.getKey().profiles().stream().filter(profile -> !profile.equals(application))
-                        .map(profile -> Name.withProfile(profile, plain)), Stream.of(plain))
+                        .map(profile -> ParsedName.withProfile(profile, plain)), Stream.of(plain))
                         .flatMap(shared -> context.visible().get(shared).stream()).limit(1))
                 .filter(validator.encryption()::isSecret)
-                .filter(shared -> context.visible().tokens().stream().map(Token::scope)
+                .filter(shared -> context.visible().tokens().stream().map(StoredToken::scope)
                         .anyMatch(scope -> scope.application().equals(application) && !scope.readsSharedSecrets()))
                 .findFirst()
                 .map(shared -> new Violation(PropertyName.printable(name), "hides the shared secret "
@@ -133,7 +133,7 @@ record SecretReaders(Node node, WriteValidator validator) {
 
     /** A build that has not answered may read the name. So may one that owns it, by code that has not run yet. */
     private boolean reads(Build build, String name, Verdicts verdicts) {
-        String profile = Name.of(name).profile();
+        String profile = ParsedName.of(name).profile();
         if (!build.mayRead(profile)) {
             return false;
         } else if (build.application().equals(profile)) {

@@ -13,9 +13,9 @@ import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption.Choice;
-import io.quarkiverse.raftconfig.properties.secrets.ValueKey;
+import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
@@ -42,9 +42,9 @@ final class SecretWrites {
     private final Deadline meeting;
     private final NodeCalls calls;
     private final Node node;
-    private final Encryption encryption;
+    private final SecretEncryption encryption;
 
-    SecretWrites(NodeCalls calls, Encryption encryption) {
+    SecretWrites(NodeCalls calls, SecretEncryption encryption) {
         this.calls = calls;
         this.node = calls.node();
         this.meeting = Deadline.after(MEETING, node);
@@ -56,7 +56,7 @@ final class SecretWrites {
         // Leaves half of the time for the write itself.
         long halfAtMillis = node.nowMillis() + deadline.leftMillis() / 2;
         boolean isRequired = (write.is(Write.Option.SECRET) || node.status().reads(FeatureLevel.LASTING_SECRETS))
-                && Encryption.hasSecret(transaction, context.markedIn(write));
+                && SecretEncryption.hasSecret(transaction, context.markedIn(write));
         return encrypted(transaction, context.secretsIn(write), isRequired, deadline,
                 new Deadline(node, Math.min(meeting.atMillis(), halfAtMillis)));
     }
@@ -64,7 +64,7 @@ final class SecretWrites {
     /** @param isRequired whether to reject the write, instead of storing clear text */
     private CompletableFuture<Transaction> encrypted(Transaction transaction, Predicate<String> names, boolean isRequired,
             Deadline deadline, Deadline waiting) {
-        if (!Encryption.hasSecret(transaction, names)) {
+        if (!SecretEncryption.hasSecret(transaction, names)) {
             return CompletableFuture.completedFuture(transaction);
         } else if (encryption.lacksEveryKey(node.state())) {
             return CompletableFuture.failedFuture(new Refused(List.of(new Refused.Violation("secrets.key",
@@ -74,7 +74,7 @@ final class SecretWrites {
             return CompletableFuture.completedFuture(transaction);
         }
         Choice choice = encryption.choose(node.state());
-        ValueKey key = encryption.isOn() ? choice.key() : encryption.keyInUse(node.state());
+        EncryptionKey key = encryption.isOn() ? choice.key() : encryption.keyInUse(node.state());
         if (key == null && choice.isEarly() && !waiting.isOver()) {
             return NodeCalls.afterPause().thenCompose(passed -> encrypted(transaction, names, isRequired, deadline, waiting));
         } else if (key == null) {
@@ -82,7 +82,7 @@ final class SecretWrites {
                     Objects.requireNonNullElse(choice.obstacle(), "quarkus.raft-config.secrets.key is not set on this node")));
         }
         return calls.raisingFeatureLevel(isRequired ? FeatureLevel.LASTING_SECRETS : FeatureLevel.ENCRYPTED_VALUES, deadline)
-                .thenApply(obstacle -> obstacle.isEmpty() ? bounded(Encryption.encrypted(transaction, key, names))
+                .thenApply(obstacle -> obstacle.isEmpty() ? bounded(SecretEncryption.encrypted(transaction, key, names))
                         : inClearText(transaction, isRequired, obstacle));
     }
 

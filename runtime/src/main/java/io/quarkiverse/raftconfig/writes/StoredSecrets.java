@@ -19,9 +19,9 @@ import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption.Choice;
-import io.quarkiverse.raftconfig.properties.secrets.ValueKey;
+import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
 import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -63,7 +63,7 @@ public record StoredSecrets(NodeCalls calls, WriteValidator validator, boolean a
 
     private CompletionStage<Done> encrypt(String by, int count, Deadline deadline, Executor others) {
         return calls.reading(ReadOptions.LINEARIZABLE, deadline).thenCompose(state -> {
-            ValueKey key = key(state);
+            EncryptionKey key = key(state);
             return calls.raisingFeatureLevel(FeatureLevel.ENCRYPTED_VALUES, deadline).thenApplyAsync(obstacle -> {
                 if (!obstacle.isEmpty()) {
                     throw RejectedWrite.conflict(obstacle);
@@ -76,7 +76,7 @@ public record StoredSecrets(NodeCalls calls, WriteValidator validator, boolean a
         });
     }
 
-    private CompletableFuture<Void> requireReaders(ValueKey key, PublishedState state, Deadline deadline) {
+    private CompletableFuture<Void> requireReaders(EncryptionKey key, PublishedState state, Deadline deadline) {
 
         List<String> names = state.properties().values().stream().filter(it -> encryption().isUnprotected(it, key))
                 .map(it -> InternalNames.propertyOf(it.name())).distinct().toList();
@@ -88,24 +88,24 @@ public record StoredSecrets(NodeCalls calls, WriteValidator validator, boolean a
                         .refuse(new SecretReaders(calls.node(), validator).withoutKey(key.id(), names, verdicts)));
     }
 
-    private Encryption encryption() {
+    private SecretEncryption encryption() {
         return validator.encryption();
     }
 
-    private ValueKey key(PublishedState state) {
+    private EncryptionKey key(PublishedState state) {
         if (!encryption().isOn()) {
             throw RejectedWrite.conflict(
                     "quarkus.raft-config.secrets.key is not set on this node. Set it on all nodes, and restart them one by one");
         }
         Choice choice = encryption().choose(state);
-        ValueKey key = choice.key();
+        EncryptionKey key = choice.key();
         if (key == null || choice.obstacle() != null) {
             throw RejectedWrite.conflict(String.valueOf(choice.obstacle()));
         }
         return key;
     }
 
-    private List<Change> changes(PublishedState state, ValueKey key) {
+    private List<Change> changes(PublishedState state, EncryptionKey key) {
         List<Change> changes = new ArrayList<>();
         long bytes = 0;
         Set<String> done = new HashSet<>();
@@ -135,7 +135,7 @@ public record StoredSecrets(NodeCalls calls, WriteValidator validator, boolean a
     }
 
     /** Returns how many secrets were encrypted; more may be left. Returns -1 if there was nothing to do. */
-    private CompletionStage<Integer> write(String by, PublishedState state, ValueKey key, List<Change> changes,
+    private CompletionStage<Integer> write(String by, PublishedState state, EncryptionKey key, List<Change> changes,
             Deadline deadline) {
         if (changes.isEmpty() && !remembersOthers(state, key)) {
             return CompletableFuture.completedFuture(-1);
@@ -149,7 +149,7 @@ public record StoredSecrets(NodeCalls calls, WriteValidator validator, boolean a
     }
 
     /** Whether the history has secrets that are not encrypted with {@code key}. */
-    private boolean remembersOthers(PublishedState state, ValueKey key) {
+    private boolean remembersOthers(PublishedState state, EncryptionKey key) {
         return state.history().newestFirst().stream().flatMap(it -> it.changes().stream())
                 .flatMap(it -> Stream.of(it.before(), it.after())).filter(Objects::nonNull)
                 .anyMatch(it -> encryption().isUnprotected(it, key));

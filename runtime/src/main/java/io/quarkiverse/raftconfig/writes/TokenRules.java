@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
 
 /**
  * Decides which tokens a caller may create. An application and a profile are both stored as {@code %name.}, so these rules keep
@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.properties.state.Token;
  * @param tokens those that the store has
  * @param profilesOfOwners those that the owner of an application may give to a token
  */
-public record TokenRules(List<Token> tokens, List<String> profilesOfOwners) {
+public record TokenRules(List<StoredToken> tokens, List<String> profilesOfOwners) {
     /** Of all profiles of a token, with commas between them. An instance announces them in one short text. */
     public static final int PROFILES_LENGTH_MAX = 100;
     /** Tokens don't count towards {@code limits.application-size}. */

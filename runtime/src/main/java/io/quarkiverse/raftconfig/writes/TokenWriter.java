@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.raft.FeatureLevel;
 public record TokenWriter(NodeCalls calls) {
 
     /** @param text for the setting {@code follow-token}. The store does not keep it */
-    public record Created(String text, Token token) {
+    public record Created(String text, StoredToken token) {
 
         /** Without the text. */
         @Override
@@ -50,9 +50,9 @@ public record TokenWriter(NodeCalls calls) {
                 throw RejectedWrite.conflict("No token was created, because " + obstacle + ". Update all members first");
             }
             TokenAuthority.Issued issued = authority.issue(application, profiles, readsSharedSecrets);
-            return propose(Token.granting(issued.key(), issued.scope()), by, comment, deadline).thenApply(outcome -> {
+            return propose(StoredToken.granting(issued.key(), issued.scope()), by, comment, deadline).thenApply(outcome -> {
                 Property stored = ((Outcome.Applied) outcome).results().get(0).property();
-                return new Created(issued.text(), Token.of(Objects.requireNonNull(stored)));
+                return new Created(issued.text(), StoredToken.of(Objects.requireNonNull(stored)));
             });
         }, calls.thread().others());
     }
@@ -68,7 +68,7 @@ public record TokenWriter(NodeCalls calls) {
                 + application + " has no token " + id + ". GET /applications/" + application
                 + "/tokens lists its tokens");
         return calls.reading(ReadOptions.LINEARIZABLE, deadline).thenComposeAsync(state -> {
-            Token token = Token.in(state).stream()
+            StoredToken token = StoredToken.in(state).stream()
                     .filter(it -> it.id().equals(id) && it.scope().application().equals(application))
                     .findFirst().orElseThrow(notFound);
             return propose(token.withdrawal(), by, null, deadline);

@@ -17,12 +17,12 @@ import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.TrialFailed;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
-import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
-import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
+import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
+import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -43,8 +43,8 @@ public final class TrialBeforeWrite {
     private final Duration duration;
     private final List<String> leftOut;
     private final boolean acceptsUnjudged;
-    private final Consumer<ConductedTrial.Progress> progress;
-    private @Nullable ConductedTrial conducted;
+    private final Consumer<CoordinatedTrial.Progress> progress;
+    private @Nullable CoordinatedTrial coordinated;
     private boolean isTakenBack;
     private volatile boolean hasFailed;
 
@@ -54,7 +54,7 @@ public final class TrialBeforeWrite {
      * @param progress gets what the instances say, about twice a second; must not block
      */
     public TrialBeforeWrite(Duration duration, Collection<String> leftOut, boolean acceptsUnjudged,
-            Consumer<ConductedTrial.Progress> progress) {
+            Consumer<CoordinatedTrial.Progress> progress) {
         this.duration = duration;
         this.leftOut = List.copyOf(leftOut);
         this.acceptsUnjudged = acceptsUnjudged;
@@ -96,8 +96,8 @@ public final class TrialBeforeWrite {
     /** Ends the trial, unless the values are already being written. */
     public synchronized void takeBack() {
         isTakenBack = true;
-        if (conducted != null) {
-            conducted.takeBack();
+        if (coordinated != null) {
+            coordinated.takeBack();
         }
     }
 
@@ -111,10 +111,10 @@ public final class TrialBeforeWrite {
             Supplier<CompletableFuture<CompletedWrite>> write) {
         List<String> names = transaction.changes().stream().map(Change::name).toList();
         long proposal = ApprovalWrite.proposalOf(pending.write);
-        Frame.About about = new Frame.About(names, transaction.by(), node.status().identity().nodeId().value(),
+        FeedFrame.About about = new FeedFrame.About(names, transaction.by(), node.status().identity().nodeId().value(),
                 duration.toMillis(), proposal, "");
-        ConductedTrial trial = begin(node,
-                new ConductedTrial.Values(about, revision, encoded(transaction), leftOut, acceptsUnjudged,
+        CoordinatedTrial trial = begin(node,
+                new CoordinatedTrial.Values(about, revision, encoded(transaction), leftOut, acceptsUnjudged,
                         () -> TrialOverlay.isOvertaken(names, revision, node.state().visible()), progress));
         return trial.verdict().thenComposeAsync(verdict -> {
             if (!verdict.isAgreed()) {
@@ -127,13 +127,13 @@ public final class TrialBeforeWrite {
                 .whenComplete((completed, failure) -> trial.end(completed == null ? 0 : completed.applied().revision()));
     }
 
-    private synchronized ConductedTrial begin(Node node, ConductedTrial.Values values) {
+    private synchronized CoordinatedTrial begin(Node node, CoordinatedTrial.Values values) {
         if (!(node instanceof MemberNode member)) {
             throw new Refused(List.of(new Violation("trial",
                     "is only possible on a member, and this node follows the members. Send the write to one of them")));
         }
-        ConductedTrial trial = member.conduct(values);
-        conducted = trial;
+        CoordinatedTrial trial = member.conduct(values);
+        coordinated = trial;
         if (isTakenBack) {
             trial.takeBack();
         }

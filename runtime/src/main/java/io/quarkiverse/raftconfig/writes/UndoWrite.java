@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
@@ -50,12 +50,12 @@ final class UndoWrite extends ListedChangesWrite {
      */
     static Write recognize(Write write, WriteContext context) {
         return write.origin() == Write.Origin.FOLLOWER || !mayBeUndo(write) ? write
-                : write.as(isUndo(write.transaction(), context.clear()) ? KIND : ChangeWrite.KIND);
+                : write.as(isUndo(write.transaction(), context.decrypted()) ? KIND : ChangeWrite.KIND);
     }
 
     /** Also true for the undo of a follower, which does not have this kind. */
     static boolean isUndoOrRollback(Write write, WriteContext context) {
-        return write.kind() instanceof RollbackWrite || (mayBeUndo(write) && isUndo(write.transaction(), context.clear()));
+        return write.kind() instanceof RollbackWrite || (mayBeUndo(write) && isUndo(write.transaction(), context.decrypted()));
     }
 
     /**
@@ -66,7 +66,7 @@ final class UndoWrite extends ListedChangesWrite {
         if (!mayBeUndo(write)) {
             return false;
         }
-        ClearState state = context.clear();
+        DecryptedState state = context.decrypted();
         if (!isUndo(write.transaction(), state)) {
             return false;
         }
@@ -87,7 +87,7 @@ final class UndoWrite extends ListedChangesWrite {
      * Whether {@code write} undoes a whole revision: on condition that its properties are still as that revision left them,
      * each gets its earlier value. Properties that have changed since may be left out.
      */
-    private static boolean isUndo(Transaction write, ClearState state) {
+    private static boolean isUndo(Transaction write, DecryptedState state) {
         Set<String> compared = write.compares().stream().map(Compare::name).collect(Collectors.toSet());
         Map<String, @Nullable String> back = new TreeMap<>();
         write.changes().forEach(it -> back.put(it.name(), it.value()));
@@ -106,7 +106,7 @@ final class UndoWrite extends ListedChangesWrite {
         return before.equals(back);
     }
 
-    private static @Nullable Revision lastRevisionOf(String name, ClearState state) {
+    private static @Nullable Revision lastRevisionOf(String name, DecryptedState state) {
         Property present = state.find(name);
         long revision = present != null ? present.revision()
                 : state.historyOf(name).stream().findFirst().map(Revision::revision).orElse(0L);

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -75,7 +75,8 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
             return null;
         } else if (validator.values().isOfAnotherApplication(name)) {
             return findings.isEmpty() || !findings.keySet().containsAll(verdicts.withProfileOf(name))
-                    ? "can't be checked: the application " + Name.of(name).profile() + " does not run, or has not said which "
+                    ? "can't be checked: the application " + ParsedName.of(name).profile()
+                            + " does not run, or has not said which "
                             + "names it uses. Import through a member while it runs, or without unused=reject"
                     : rejectedBy(findings.firstKey(), Objects.requireNonNull(findings.values().iterator().next().whyUnused()));
         }

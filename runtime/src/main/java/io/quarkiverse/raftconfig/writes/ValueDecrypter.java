@@ -9,17 +9,17 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 
 /** Decrypts the stored values that a write brings back, and collects those that this node can't decrypt. */
 final class ValueDecrypter {
     private static final int VIOLATIONS_MAX = 20;
 
-    private final Encryption encryption;
+    private final SecretEncryption encryption;
     private final List<Violation> unreadable = new ArrayList<>();
 
-    ValueDecrypter(Encryption encryption) {
+    ValueDecrypter(SecretEncryption encryption) {
         this.encryption = encryption;
     }
 

@@ -7,11 +7,12 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.name.Flags;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -21,21 +22,20 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 
 /**
  * The state against which a write is checked and encoded.
  *
  * @param now as far as this node knows the clocks
  */
-record WriteContext(PublishedState stored, Encryption encryption, Clocks now) {
-    VisibleState visible() {
+record WriteContext(PublishedState stored, SecretEncryption encryption, Clocks now) {
+    ClientVisibleState visible() {
         return stored.visible();
     }
 
     /** May be a later state, so what is encoded from it must expect that its properties are unchanged. */
-    ClearState clear() {
-        return encryption.clear(stored);
+    DecryptedState decrypted() {
+        return encryption.decrypted(stored);
     }
 
     /** The outcome of {@code command} if it were applied next. Times are those of this node. */
@@ -63,9 +63,9 @@ record WriteContext(PublishedState stored, Encryption encryption, Clocks now) {
     Predicate<String> secretNamesIn(Write write) {
         NameRules names = encryption.names();
         Set<String> withOtherValues = write.concerned()
-                .filter(it -> Flags.isName(it.name()) && !names.isReadableFlag(it.name(), it.value())).map(Change::name)
+                .filter(it -> FeatureFlags.isName(it.name()) && !names.isReadableFlag(it.name(), it.value())).map(Change::name)
                 .collect(Collectors.toSet());
-        Predicate<String> staysFlag = name -> Flags.isName(name) && !withOtherValues.contains(name)
+        Predicate<String> staysFlag = name -> FeatureFlags.isName(name) && !withOtherValues.contains(name)
                 && names.isReadableFlag(name, null)
                 && Plans.withItsPlan(stored, name).stream().noneMatch(encryption::isSecret);
         return name -> names.isSecret(name) && !staysFlag.test(InternalNames.propertyOf(name));

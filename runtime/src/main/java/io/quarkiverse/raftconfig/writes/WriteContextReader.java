@@ -4,12 +4,12 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Provides the state against which a write is checked: that of this node, or the result of a linearizable read. */
-record WriteContextReader(NodeCalls calls, Encryption encryption, RuleChecks checks, RetryDetector retries,
+record WriteContextReader(NodeCalls calls, SecretEncryption encryption, RuleChecks checks, RetryDetector retries,
         OtherApplicationsCheck applications) {
 
     /** With the state of this node, which may lag behind. */

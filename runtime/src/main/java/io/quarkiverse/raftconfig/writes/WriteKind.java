@@ -6,13 +6,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /**
@@ -80,11 +80,11 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
     }
 
     /** Called when this node has applied the command. Not called for a dry run or a retry. */
-    void committed(Write write, Encryption encryption, PublishedState after) {
+    void committed(Write write, SecretEncryption encryption, PublishedState after) {
     }
 
     /** As {@link OutcomeDecoder#decode}, for a write that has not become a proposal. */
-    CompletedWrite result(Write write, Outcome outcome, WriteContext before, VisibleState after) {
+    CompletedWrite result(Write write, Outcome outcome, WriteContext before, ClientVisibleState after) {
         Outcome.Applied applied = (Outcome.Applied) outcome;
         return OutcomeDecoder.ofTransaction(write, applied, before)
                 .cancelling(OutcomeDecoder.cancelledPlans(write, applied, before, after));

@@ -14,21 +14,21 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.properties.name.ClientHeader;
-import io.quarkiverse.raftconfig.properties.name.Flags;
-import io.quarkiverse.raftconfig.properties.name.LogLevel;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
+import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.name.RestClientHeaderNames;
 import io.quarkiverse.raftconfig.properties.name.StorableSettings;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
-import io.quarkiverse.raftconfig.properties.state.PropertyValue;
+import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 
 /** What the settings and the application on this node allow: names, values and sizes. No text has a value. */
-public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encryption encryption) {
+public record WriteValidator(WriteLimits limits, ApplicationChecks values, SecretEncryption encryption) {
 
     /** The most violations that are reported for new values: most names of an application's own file may be protected. */
     public static final int IMPORT_VIOLATIONS_MAX = 1000;
@@ -88,7 +88,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
     }
 
     private void checkFlags(Write write, WriteContext context) {
-        List<Change> flags = write.changes().filter(it -> Flags.isName(it.name())).toList();
+        List<Change> flags = write.changes().filter(it -> FeatureFlags.isName(it.name())).toList();
         if (!flags.isEmpty()) {
             Set<String> removed = flags.stream().filter(it -> it.value() == null).map(Change::name).collect(Collectors.toSet());
             FlagChecks checks = new FlagChecks(this, context.visible().table(), removed::contains);
@@ -111,7 +111,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
                 .filter(it -> !(write.kind() instanceof RestoreWrite) || !isIgnoredSetting(it.name()))
                 .forEach(it -> addProblems(violations, it, ofApplication, isSecret));
         String comment = write.transaction().comment();
-        addIfAny(violations, "comment", comment == null || PropertyValue.isUnicode(comment) ? null : NOT_UNICODE);
+        addIfAny(violations, "comment", comment == null || PropertyValueRules.isUnicode(comment) ? null : NOT_UNICODE);
         WriteErrors.refuse(violations);
     }
 
@@ -127,9 +127,9 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
         addIfAny(violations, change.name(), nameProblem(change));
         String value = change.value();
         if (value != null) {
-            addIfAny(violations, change.name(), PropertyValue.problem(value));
-            addIfAny(violations, change.name(), LogLevel.problem(change.name(), value));
-            addIfAny(violations, change.name(), ClientHeader.problem(change.name(), value));
+            addIfAny(violations, change.name(), PropertyValueRules.problem(value));
+            addIfAny(violations, change.name(), LogLevelNames.problem(change.name(), value));
+            addIfAny(violations, change.name(), RestClientHeaderNames.problem(change.name(), value));
         }
         if (value != null && violations.size() == before) {
             ofApplication.apply(change.name(), value).forEach(it -> addIfAny(violations, change.name(), it));
@@ -144,14 +144,14 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Encry
         } else if (isSecret.test(name)) {
             return "is secret, so its value can't be compared. Compare its revision or its version";
         }
-        return PropertyValue.isUnicode(with.value()) ? null : NOT_UNICODE;
+        return PropertyValueRules.isUnicode(with.value()) ? null : NOT_UNICODE;
     }
 
     /** Protected properties may be removed: they may have been written when they were not protected. */
     private @Nullable String nameProblem(Change change) {
         String problem = PropertyName.problem(change.name());
         if (problem == null && change.value() != null && names().isProtected(change.name())) {
-            String logLevel = LogLevel.withQuotes(change.name());
+            String logLevel = LogLevelNames.withQuotes(change.name());
             if (logLevel != null) {
                 return "needs quotes around the category: " + PropertyName.printable(logLevel);
             }

@@ -109,7 +109,7 @@ public final class Writer {
 
     /** What {@link WriteRule#NEXT_START} would find in {@code changes}, by the state of this node. May block. */
     public List<Violation> problemsOfNextStart(List<Change> changes) {
-        return new NextStartRule(validator.values()).problems(changes, false, reader.local().clear());
+        return new NextStartRule(validator.values()).problems(changes, false, reader.local().decrypted());
     }
 
     /** As {@link OtherApplicationsCheck#problems}, by the state of this node. */

@@ -10,14 +10,14 @@ public final class Checks {
     }
 
     public static String started(NodeHealth node) {
-        return Objects.requireNonNullElse(new Reasons(node, node.status()).notStarted(), UP);
+        return Objects.requireNonNullElse(new DownReasons(node, node.status()).notStarted(), UP);
     }
 
     public static String ready(NodeHealth node) {
-        return Objects.requireNonNullElse(new Reasons(node, node.status()).notReady(), UP);
+        return Objects.requireNonNullElse(new DownReasons(node, node.status()).notReady(), UP);
     }
 
     public static String store(NodeHealth node) {
-        return Objects.requireNonNullElse(new Reasons(node, node.status()).notCurrent(), UP);
+        return Objects.requireNonNullElse(new DownReasons(node, node.status()).notCurrent(), UP);
     }
 }

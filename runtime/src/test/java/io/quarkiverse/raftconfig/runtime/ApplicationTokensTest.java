@@ -41,23 +41,23 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.follow.Tally;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
+import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
-import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.InSession;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
@@ -204,16 +204,16 @@ class ApplicationTokensTest {
     @Test
     void aRollbackNeitherWithdrawsATokenNorBringsOneBack() {
         ConfigClient store = client(startStore(Map.of()));
-        Token withdrawn = token(store, "orders").token();
+        StoredToken withdrawn = token(store, "orders").token();
         store.withdrawToken("orders", withdrawn.id(), "test", TIMEOUT).await().indefinitely();
-        Token valid = token(store, "orders").token();
+        StoredToken valid = token(store, "orders").token();
         write(store, "a", "1");
 
         TestWrites.rollBack(store, new Rollback("test", null, null, withdrawn.revision(), ""), TIMEOUT).await().indefinitely();
 
         assertThat(store.state().tokens()).containsExactly(valid);
         assertThat(store.state().table().properties()).isEmpty();
-        assertThatThrownBy(() -> write(store, Token.granting(valid.key(), valid.scope()).name(), "forged"))
+        assertThatThrownBy(() -> write(store, StoredToken.granting(valid.key(), valid.scope()).name(), "forged"))
                 .isInstanceOf(Refused.class);
     }
 
@@ -225,7 +225,7 @@ class ApplicationTokensTest {
         write(client(member), "%orders.password", "own secret");
         String token = token(client(member), "orders").text();
         stop(follow(port, token, Map.of()));
-        stop(follow(port, FollowToken.of(SECRET).text(), keeping()));
+        stop(follow(port, SharedFollowerToken.of(SECRET).text(), keeping()));
         assertThat(kept()).contains("billing");
 
         // when it gets a token of its own
@@ -252,7 +252,7 @@ class ApplicationTokensTest {
         long last = write(store, "%billing.password", "1").revision();
         assertThat(holder.node().readLinearizable(TIMEOUT.toMillis())).succeedsWithin(TIMEOUT)
                 .extracting(PublishedState::revision).isEqualTo(last);
-        assertThat(holder.clearState().table().properties()).containsOnlyKeys("%orders.password");
+        assertThat(holder.decryptedState().table().properties()).containsOnlyKeys("%orders.password");
         assertThat(write(client(holder), "%orders.a", "1").succeeded()).isTrue();
         assertThatThrownBy(() -> write(client(holder), "%billing.a", "1")).isInstanceOf(Refused.class);
 
@@ -275,7 +275,8 @@ class ApplicationTokensTest {
 
         // The first write may be sent before the node notices.
         await().atMost(ONE_MINUTE).pollInSameThread().untilAsserted(() -> assertThatThrownBy(
-                () -> holder.node().propose(new InSession(1, 1, 0, change("%orders.a", "1", null)), 1_000).toCompletableFuture()
+                () -> holder.node().propose(new SessionCommand(1, 1, 0, change("%orders.a", "1", null)), 1_000)
+                        .toCompletableFuture()
                         .join())
                 .hasMessageContaining("has lost the store"));
     }
@@ -304,7 +305,8 @@ class ApplicationTokensTest {
 
         // On a busy machine, a start may time out before its first handshake has ended.
         await().atMost(ONE_MINUTE).pollInSameThread().untilAsserted(
-                () -> assertThatThrownBy(() -> follow(port, FollowToken.of(SECRET).text(), Map.of("startup.timeout", "1s")))
+                () -> assertThatThrownBy(
+                        () -> follow(port, SharedFollowerToken.of(SECRET).text(), Map.of("startup.timeout", "1s")))
                         .hasMessageContaining("followers.shared-token=false"));
         await().atMost(ONE_MINUTE).until(() -> log.messages().stream()
                 .anyMatch(it -> it.contains("RAFTCFG03052") && it.contains("followers.shared-token=false")));
@@ -352,35 +354,36 @@ class ApplicationTokensTest {
         write(client(member), "%billing.a", "1");
         ApplicationToken token = ApplicationToken.parse(token(client(member), "orders").text());
         Followers followers = member.node().followers();
-        Callable<Frame.Census> census = () -> followers.instances().toCompletableFuture().get();
+        Callable<FeedFrame.Census> census = () -> followers.instances().toCompletableFuture().get();
         long revision = member.node().state().revision();
         await().atMost(ONE_MINUTE).until(() -> followers.builds().equals(Set.of(billing))
                 && census.call().builds().containsKey(billing) && followers.total().lowestRevision() == revision);
-        Frame.Census before = census.call();
+        FeedFrame.Census before = census.call();
 
         // when a client with the token of orders sends each frame in the name of billing
         Build other = new Build("billing", "2", List.of("billing", "prod"));
-        Bytes change = Bytes.wrap(CommandCodec.encode(new InSession(1, 1, revision, change("%billing.a", "2", null))));
+        Bytes change = Bytes.wrap(CommandCodec.encode(new SessionCommand(1, 1, revision, change("%billing.a", "2", null))));
         Bytes rollback = Bytes
-                .wrap(CommandCodec.encode(new InSession(2, 1, revision, new Rollback("", null, null, 0, "%billing."))));
+                .wrap(CommandCodec.encode(new SessionCommand(2, 1, revision, new Rollback("", null, null, 0, "%billing."))));
         ClusterId cluster = Objects.requireNonNull(member.status().identity().clusterId());
         StuckPlace stuck = new StuckPlace("b", "billing", new FailedPlace("a bean", "a reason"), List.of());
-        for (Frame forged : List.of(new Frame.Report(9, 0), new Frame.Builds(List.of(billing)),
-                new Frame.Builds(List.of(other)),
-                new Frame.Pending(Outdated.of(List.of("%billing.a"))), Frame.Census.of(billing, Instances.of(1, 0)),
-                new Frame.Answer(1, new Reply.Awaited(1, 1, 0, List.of(stuck))),
-                new Frame.Tried(1, Frame.Step.ALL,
-                        Tally.of(billing, new Tally.InstanceResult("b", "billing", Tally.Vote.OBJECTED, "no"))),
-                new Frame.Ask(1, 60_000, new Question.Write(cluster, change)),
-                new Frame.Ask(1, 60_000, new Question.Write(cluster, rollback)),
-                new Frame.Ask(1, 60_000, new Question.Read(change)),
-                new Frame.Ask(1, 60_000, new Question.Check(billing, Bytes.EMPTY, null)),
-                new Frame.Try(1, Frame.Step.ALL, revision, List.of(), List.of(), change, null), new Frame.Part(true, change),
-                new Frame.Alive(cluster, 9, 9, 9, 0, List.of(), List.of()), new Frame.Refer(List.of("a:1")),
-                new Frame.Rejected(),
-                new Frame.Follow(2, "127.0.0.1:1", true))) {
+        for (FeedFrame forged : List.of(new FeedFrame.Report(9, 0), new FeedFrame.Builds(List.of(billing)),
+                new FeedFrame.Builds(List.of(other)),
+                new FeedFrame.Pending(Outdated.of(List.of("%billing.a"))), FeedFrame.Census.of(billing, Instances.of(1, 0)),
+                new FeedFrame.Answer(1, new FeedResponse.Awaited(1, 1, 0, List.of(stuck))),
+                new FeedFrame.Tried(1, FeedFrame.Step.ALL,
+                        TrialTally.of(billing, new TrialTally.InstanceResult("b", "billing", TrialTally.Vote.OBJECTED, "no"))),
+                new FeedFrame.Ask(1, 60_000, new FeedRequest.Write(cluster, change)),
+                new FeedFrame.Ask(1, 60_000, new FeedRequest.Write(cluster, rollback)),
+                new FeedFrame.Ask(1, 60_000, new FeedRequest.Read(change)),
+                new FeedFrame.Ask(1, 60_000, new FeedRequest.Check(billing, Bytes.EMPTY, null)),
+                new FeedFrame.Try(1, FeedFrame.Step.ALL, revision, List.of(), List.of(), change, null),
+                new FeedFrame.Part(true, change),
+                new FeedFrame.Alive(cluster, 9, 9, 9, 0, List.of(), List.of()), new FeedFrame.Refer(List.of("a:1")),
+                new FeedFrame.Rejected(),
+                new FeedFrame.Follow(2, "127.0.0.1:1", true))) {
             try (FrameClient client = new FrameClient(SecretCredentials.of(token), port)) {
-                client.send(new Frame.Follow(1, null), new Frame.Resume(cluster, null), forged);
+                client.send(new FeedFrame.Follow(1, null), new FeedFrame.Resume(cluster, null), forged);
                 client.awaitHandled();
 
                 // then nothing has changed for billing
@@ -390,9 +393,10 @@ class ApplicationTokensTest {
                 assertThat(followers.outdated()).isEqualTo(Outdated.NONE);
                 assertThat(member.node().state().revision()).isEqualTo(revision);
                 assertThat(
-                        followers.ask(new Question.Check(billing, Bytes.EMPTY, Inquiry.of(Inquiry.Topic.SCHEMA, 0, List.of())),
+                        followers.ask(
+                                new FeedRequest.Check(billing, Bytes.EMPTY, Inquiry.of(Inquiry.Topic.SCHEMA, 0, List.of())),
                                 TIMEOUT.toMillis()))
-                        .succeedsWithin(TIMEOUT).isInstanceOf(Reply.Checked.class);
+                        .succeedsWithin(TIMEOUT).isInstanceOf(FeedResponse.Checked.class);
             }
         }
     }
@@ -405,8 +409,8 @@ class ApplicationTokensTest {
             }
 
             @Override
-            public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
-                return CompletableFuture.completedFuture(new Reply.Checked(List.of()));
+            public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+                return CompletableFuture.completedFuture(new FeedResponse.Checked(List.of()));
             }
         };
     }
@@ -455,7 +459,7 @@ class ApplicationTokensTest {
     }
 
     private static String value(EmbeddedNode node, String name) {
-        return node.clearState().get(name).map(Property::value).orElse("");
+        return node.decryptedState().get(name).map(Property::value).orElse("");
     }
 
     private static Outcome.Applied write(ConfigClient client, String name, String value) {

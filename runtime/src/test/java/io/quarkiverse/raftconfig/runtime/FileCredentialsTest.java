@@ -44,7 +44,7 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.runtime.settings.GivenNames;
+import io.quarkiverse.raftconfig.runtime.settings.ConfiguredSettingNames;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -115,7 +115,7 @@ class FileCredentialsTest {
     @Test
     void readsEnvironmentVariablesToo() throws Exception {
         Map<String, String> variables = new HashMap<>();
-        settings("pem").forEach((name, value) -> variables.put(GivenNames.variable(name), value));
+        settings("pem").forEach((name, value) -> variables.put(ConfiguredSettingNames.variable(name), value));
         variables.put("QUARKUS_RAFT_CONFIG_PEER_TLS_CONFIGURATION_NAME", "peers");
         variables.remove("PEER_TLS_CONFIGURATION_NAME");
 
@@ -274,9 +274,9 @@ class FileCredentialsTest {
     void aStartWithFilesThatCannotBeUsedSaysWhy(String name, String value, String message) throws Exception {
         Map<String, String> settings = settings("p12");
         settings.put(name, value);
-        EarlyCredentials early = new EarlyCredentials(TestSettings.read(LaunchMode.NORMAL, settings).tls(), A);
+        PreloadedCredentials preloaded = new PreloadedCredentials(TestSettings.read(LaunchMode.NORMAL, settings).tls(), A);
 
-        assertThatThrownBy(() -> early.of(A)).isInstanceOf(ConfigurationException.class)
+        assertThatThrownBy(() -> preloaded.of(A)).isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("The certificates of quarkus.tls.peers").hasMessageContaining(message)
                 .hasMessageNotContaining(PASSWORD);
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
@@ -150,7 +150,8 @@ class FollowerLogTest {
 
     private EmbeddedNode follow(Map<String, String> others) {
         Map<String, String> settings = new HashMap<>(
-                Map.of("node-id", "follower", "follow", "127.0.0.1:" + port, "follow-token", FollowToken.of(SECRET).text()));
+                Map.of("node-id", "follower", "follow", "127.0.0.1:" + port, "follow-token",
+                        SharedFollowerToken.of(SECRET).text()));
         settings.putAll(others);
         return start(settings);
     }

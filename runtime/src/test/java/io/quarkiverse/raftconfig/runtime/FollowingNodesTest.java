@@ -25,10 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -67,7 +67,7 @@ class FollowingNodesTest {
         // given a member with a property, and a follower that has only a token
         EmbeddedNode member = startMember("orders.");
         writeAndServe(member, "greeting", "hello");
-        EmbeddedNode follower = follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text()));
+        EmbeddedNode follower = follow(memberPort, Map.of("follow-token", SharedFollowerToken.of(SECRET).text()));
 
         // then it has the property, and gets each change
         assertThat(follower.status().role()).isEqualTo(Role.OBSERVER);
@@ -79,7 +79,7 @@ class FollowingNodesTest {
         await().atMost(ONE_MINUTE).until(() -> member.node().followers().total().followers() == 1);
         for (EmbeddedNode node : List.of(member, follower)) {
             assertThat(node.node().awaitOnFollowers(2, TIMEOUT.toMillis()).toCompletableFuture().get(60, TimeUnit.SECONDS))
-                    .isEqualTo(new Reply.Awaited(1, 0, 0));
+                    .isEqualTo(new FeedResponse.Awaited(1, 0, 0));
         }
     }
 

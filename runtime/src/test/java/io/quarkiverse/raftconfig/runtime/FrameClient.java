@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Packets;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FrameFragmenter;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.wire.FeedSettings;
 import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
@@ -26,7 +26,7 @@ final class FrameClient implements AutoCloseable, FeedLink.Listener {
     private final VertxLoop loop = new VertxLoop("frames-of-a-test");
     private final TcpFeedTransport transport;
     private final FeedLink link;
-    private final Packets packets = new Packets();
+    private final FrameFragmenter fragmenter = new FrameFragmenter();
     private final CompletableFuture<Void> accepted = new CompletableFuture<>();
     private final CompletableFuture<Void> handled = new CompletableFuture<>();
 
@@ -40,28 +40,28 @@ final class FrameClient implements AutoCloseable, FeedLink.Listener {
     }
 
     /** Sends {@code follow}, and the others once the node has accepted it. */
-    void send(Frame.Follow follow, Frame... others) {
+    void send(FeedFrame.Follow follow, FeedFrame... others) {
         send(follow);
         accepted.orTimeout(60, TimeUnit.SECONDS).join();
         Stream.of(others).forEach(this::send);
     }
 
-    private void send(Frame frame) {
-        loop.execute(() -> Packets.of(frame).forEach(link::send));
+    private void send(FeedFrame frame) {
+        loop.execute(() -> FrameFragmenter.of(frame).forEach(link::send));
     }
 
     /** Waits until the node has closed the link, or has answered a later question. */
     void awaitHandled() {
-        send(new Frame.Ask(LAST_QUESTION, 60_000, new Question.Read(null)));
+        send(new FeedFrame.Ask(LAST_QUESTION, 60_000, new FeedRequest.Read(null)));
         handled.orTimeout(60, TimeUnit.SECONDS).join();
     }
 
     @Override
     public void received(byte[] packet) {
-        Frame frame = packets.received(packet);
-        if (frame instanceof Frame.Alive) {
+        FeedFrame frame = fragmenter.received(packet);
+        if (frame instanceof FeedFrame.Alive) {
             accepted.complete(null);
-        } else if (frame instanceof Frame.Answer answer && answer.id() == LAST_QUESTION) {
+        } else if (frame instanceof FeedFrame.Answer answer && answer.id() == LAST_QUESTION) {
             handled.complete(null);
         }
     }

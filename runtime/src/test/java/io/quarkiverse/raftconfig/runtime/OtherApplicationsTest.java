@@ -35,7 +35,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -81,7 +81,8 @@ class OtherApplicationsTest {
         int port = Ports.free();
         runs(follow(memberPort, Map.of("peer.secret", SECRET, "followers.host", "127.0.0.1", "followers.port",
                 String.valueOf(port))), "shop", OtherApplicationsTest::numbers);
-        runs(follow(port, Map.of("follow-token", FollowToken.of(SECRET).text())), "orders", OtherApplicationsTest::numbers);
+        runs(follow(port, Map.of("follow-token", SharedFollowerToken.of(SECRET).text())), "orders",
+                OtherApplicationsTest::numbers);
         awaitFollowers("orders", "shop");
 
         // when the member gets a value that "orders" can't use, then it rejects it, and a dry run too
@@ -104,7 +105,7 @@ class OtherApplicationsTest {
         int port = Ports.free();
         EmbeddedNode near = follow(memberPort, Map.of("peer.secret", SECRET, "followers.host", "127.0.0.1", "followers.port",
                 String.valueOf(port)));
-        EmbeddedNode far = follow(port, Map.of("follow-token", FollowToken.of(SECRET).text()));
+        EmbeddedNode far = follow(port, Map.of("follow-token", SharedFollowerToken.of(SECRET).text()));
 
         // when both use old values, then the member counts them by name
         ((FollowerNode) near.node()).reportCondition(Instances.one("near", 0, Set.of("a"), List.of()));
@@ -168,7 +169,7 @@ class OtherApplicationsTest {
     @Test
     void anApplicationCanNotRejectEverything() {
         // given an application that rejects all values
-        runs(follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text())), "orders",
+        runs(follow(memberPort, Map.of("follow-token", SharedFollowerToken.of(SECRET).text())), "orders",
                 values -> CompletableFuture.completedFuture(List.of(new Violation("limit", "no"))));
         awaitFollowers("orders");
 
@@ -184,7 +185,7 @@ class OtherApplicationsTest {
     @Test
     void aWriteThroughAFollowerIsCheckedByTheApplicationOfTheMembersToo() {
         // given a follower with another application
-        EmbeddedNode follower = follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text()));
+        EmbeddedNode follower = follow(memberPort, Map.of("follow-token", SharedFollowerToken.of(SECRET).text()));
         runs(follower, "orders", OtherApplicationsTest::numbers);
         awaitFollowers("orders");
 
@@ -206,7 +207,7 @@ class OtherApplicationsTest {
     @Test
     void aFollowerCanNotWriteWhatItsApplicationRejectsHoweverOftenItTries() {
         // given a follower that may write the names of its application
-        EmbeddedNode follower = follow(memberPort, Map.of("follow-token", FollowToken.of(SECRET).text()));
+        EmbeddedNode follower = follow(memberPort, Map.of("follow-token", SharedFollowerToken.of(SECRET).text()));
         runs(follower, "orders", OtherApplicationsTest::numbers);
         runs(member, "shop", values -> CompletableFuture.completedFuture(List.of()));
         awaitFollowers("orders");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.health.Checks;
 import io.quarkiverse.raftconfig.log.Logged;
@@ -124,7 +124,7 @@ class OutageTest {
         assertThat(Checks.started(follower)).isEqualTo(Checks.UP);
         await().atMost(ONE_MINUTE).until(() -> Checks.ready(follower).equals(Checks.UP));
         assertThat(Checks.store(follower)).startsWith("waiting for a node that it can follow");
-        assertThat(((FollowerNode) follower.node()).ageMillis()).isBetween(Timing.START_MILLIS,
+        assertThat(((FollowerNode) follower.node()).ageMillis()).isBetween(FeedTiming.START_MILLIS,
                 follower.node().nowMillis() - beforeMillis);
 
         // and it gets the values when there is a member

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
 import io.quarkiverse.raftconfig.runtime.schema.References;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.source.Forms;
+import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.EnvConfigSource;
@@ -245,7 +245,7 @@ class ReferencesTest {
     private SmallRyeConfig config(Map<String, String> file, NameRules rules) {
         SecuritySettingsInterceptor security = new SecuritySettingsInterceptor();
         RaftConfigSource source = new RaftConfigSource(States.seenIn(state), rules::isProtected, name -> false,
-                new Forms("bank"::equals, name -> false, name -> false), 270, true, Runnable::run);
+                new CollectionSyntax("bank"::equals, name -> false, name -> false), 270, true, Runnable::run);
         ConfigSourceFactory factory = context -> {
             security.reportsTo(rules);
             security.guardsAgainst(source);

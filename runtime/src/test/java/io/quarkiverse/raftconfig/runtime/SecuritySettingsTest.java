@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.properties.state.States;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
-import io.quarkiverse.raftconfig.runtime.source.Forms;
+import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.PropertiesConfigSource;
@@ -173,7 +173,7 @@ class SecuritySettingsTest {
         SecuritySettingsInterceptor security = new SecuritySettingsInterceptor();
         ConfigSourceFactory factory = context -> {
             RaftConfigSource source = new RaftConfigSource(States.seenIn(state), name -> false, name -> false,
-                    new Forms(name -> false, name -> false, name -> false), 270, true, Runnable::run);
+                    new CollectionSyntax(name -> false, name -> false, name -> false), 270, true, Runnable::run);
             if (guarded) {
                 security.reportsTo(rules);
                 security.guardsAgainst(source);

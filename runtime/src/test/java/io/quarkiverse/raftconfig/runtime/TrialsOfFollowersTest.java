@@ -24,13 +24,13 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
-import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
-import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
+import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -71,29 +71,29 @@ class TrialsOfFollowersTest {
 
     @Test
     void oneInstanceOfEachApplicationTriesAValueFirst() throws Exception {
-        ConductedTrial conducted = conduct(10_000);
+        CoordinatedTrial coordinated = conduct(10_000);
         await().atMost(ONE_MINUTE).until(() -> users().size() == 2);
         assertThat(users()).contains("shop").contains("orders");
 
         // then all do, and nobody after the end
-        assertThat(verdict(conducted).reason()).isEqualTo(Reason.AGREED);
+        assertThat(verdict(coordinated).reason()).isEqualTo(Reason.AGREED);
         assertThat(users()).hasSize(3);
-        assertThat(conducted.untried()).isEmpty();
-        conducted.end(0);
+        assertThat(coordinated.untried()).isEmpty();
+        coordinated.end(0);
         await().atMost(ONE_MINUTE).until(() -> users().isEmpty());
     }
 
     @Test
     void anInstanceThatDisappearsEndsTheTrialForAll() throws Exception {
         // The first step lasts until the instance has disappeared.
-        ConductedTrial conducted = conduct(600_000);
+        CoordinatedTrial coordinated = conduct(600_000);
         await().atMost(ONE_MINUTE).until(() -> users().size() == 2);
         App lost = apps.stream().filter(it -> it.tries && it.name.equals("orders")).findFirst().orElseThrow();
         nodes.remove(lost.node);
         lost.node.close();
         lost.tries = false;
 
-        Verdict verdict = verdict(conducted);
+        Verdict verdict = verdict(coordinated);
         assertThat(verdict.reason()).isEqualTo(Reason.LOST);
         assertThat(verdict.results()).anySatisfy(it -> assertThat(it.application()).isEqualTo("orders"));
         await().atMost(ONE_MINUTE).until(() -> users().isEmpty());
@@ -104,31 +104,32 @@ class TrialsOfFollowersTest {
     void anApplicationThatIsLeftOutCanNotPreventAWrite() throws Exception {
         // given orders that have a problem, and a trial without them
         isBad = true;
-        ConductedTrial conducted = conduct(5_000, "orders");
+        CoordinatedTrial coordinated = conduct(5_000, "orders");
 
         // then only the shop tries the value, and agrees
-        assertThat(verdict(conducted).reason()).isEqualTo(Reason.AGREED);
+        assertThat(verdict(coordinated).reason()).isEqualTo(Reason.AGREED);
         assertThat(users()).containsExactly("shop");
-        assertThat(conducted.untried()).containsExactly("orders");
-        conducted.end(0);
+        assertThat(coordinated.untried()).containsExactly("orders");
+        coordinated.end(0);
     }
 
     private List<String> users() {
         return apps.stream().filter(it -> it.tries).map(it -> it.name).toList();
     }
 
-    private static Verdict verdict(ConductedTrial conducted) throws Exception {
-        return conducted.verdict().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    private static Verdict verdict(CoordinatedTrial coordinated) throws Exception {
+        return coordinated.verdict().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
-    private ConductedTrial conduct(long millis, String... leftOut) {
+    private CoordinatedTrial conduct(long millis, String... leftOut) {
         MemberNode cluster = (MemberNode) member.node();
         Transaction values = new Transaction("", null, null,
                 List.of(new Transaction.Change("greeting", "new", Expectation.none())));
-        return cluster.conduct(new ConductedTrial.Values(new Frame.About(List.of("greeting"), "ann", "a", millis, 0, ""), 0,
-                Bytes.wrap(CommandCodec.encode(values)), List.of(leftOut), false,
-                () -> false, progress -> {
-                }));
+        return cluster
+                .conduct(new CoordinatedTrial.Values(new FeedFrame.About(List.of("greeting"), "ann", "a", millis, 0, ""), 0,
+                        Bytes.wrap(CommandCodec.encode(values)), List.of(leftOut), false,
+                        () -> false, progress -> {
+                        }));
     }
 
     private EmbeddedNode start(String application, Map<String, String> settings) {
@@ -162,7 +163,7 @@ class TrialsOfFollowersTest {
         }
 
         @Override
-        public void tries(Frame.@Nullable Try values) {
+        public void tries(FeedFrame.@Nullable Try values) {
             tries = values != null;
             hasTried |= tries;
         }

@@ -18,13 +18,13 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
-import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
-import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
-import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
+import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -47,21 +47,22 @@ class TrialsOfNodesTest {
             await().atMost(ONE_MINUTE).until(() -> nodes.status("a").peers().size() == 2 && nodes.status("a").leader() != null);
 
             // when the value is tried, and nobody objects
-            ConductedTrial conducted = conduct((RaftNode) nodes.raft("a"));
-            Verdict verdict = conducted.verdict().toCompletableFuture().get(60, TimeUnit.SECONDS);
+            CoordinatedTrial coordinated = conduct((RaftNode) nodes.raft("a"));
+            Verdict verdict = coordinated.verdict().toCompletableFuture().get(60, TimeUnit.SECONDS);
 
             // then all use it, and nobody after the end
             assertThat(verdict.reason()).as("%s", verdict).isEqualTo(Reason.AGREED);
             assertThat(apps).allMatch(it -> it.tries);
-            conducted.end(0);
+            coordinated.end(0);
             await().atMost(ONE_MINUTE).until(() -> apps.stream().noneMatch(it -> it.tries));
         }
     }
 
-    private static ConductedTrial conduct(RaftNode node) {
+    private static CoordinatedTrial conduct(RaftNode node) {
         Transaction values = new Transaction("", null, null,
                 List.of(new Transaction.Change("greeting", "new", Expectation.none())));
-        return node.conduct(new ConductedTrial.Values(new Frame.About(List.of("greeting"), "ann", "a", TRIAL_MILLIS, 0, ""),
+        return node.conduct(new CoordinatedTrial.Values(
+                new FeedFrame.About(List.of("greeting"), "ann", "a", TRIAL_MILLIS, 0, ""),
                 node.state().revision(), Bytes.wrap(CommandCodec.encode(values)), List.of(), false, () -> false, progress -> {
                 }));
     }
@@ -85,7 +86,7 @@ class TrialsOfNodesTest {
         }
 
         @Override
-        public void tries(Frame.@Nullable Try values) {
+        public void tries(FeedFrame.@Nullable Try values) {
             tries = values != null;
         }
 

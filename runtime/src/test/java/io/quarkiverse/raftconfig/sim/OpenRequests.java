@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -21,7 +21,7 @@ public final class OpenRequests {
     public static final class Asked {
         private final NodeId to;
         private final CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
-        private Loop.@Nullable Timer limit;
+        private NodeEventLoop.@Nullable Timer limit;
 
         private Asked(NodeId to) {
             this.to = to;
@@ -37,7 +37,7 @@ public final class OpenRequests {
      *
      * @throws Violation if the timeout is not positive: nothing waits for the answer any more
      */
-    public Asked ask(NodeId to, Loop loop, long timeoutMillis) {
+    public Asked ask(NodeId to, NodeEventLoop loop, long timeoutMillis) {
         if (timeoutMillis <= 0) {
             throw new Violation("TimeLeft", to + " is asked for something with a timeout of " + timeoutMillis + " ms");
         }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.InSession;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
@@ -81,8 +81,8 @@ final class ReleasedVersion {
         byte[] bytes = command.toArray();
         boolean reads = bytes[0] < FIRST_OTHER_TYPE ? bytes[0] <= TRANSACTION_VERSION : bytes[1] <= OTHER_VERSION;
         require(reads, "a command that begins with " + bytes[0] + ", " + bytes[1]);
-        if (CommandCodec.decode(bytes) instanceof InSession inSession) {
-            requireReads(Bytes.wrap(CommandCodec.encode(inSession.write())));
+        if (CommandCodec.decode(bytes) instanceof SessionCommand sessionCommand) {
+            requireReads(Bytes.wrap(CommandCodec.encode(sessionCommand.write())));
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-import io.quarkiverse.raftconfig.cluster.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 
 /**
  * The lanes of one process of a node. A task runs when it begins, but its writes reach the disk, and its results the loop,
@@ -55,8 +55,8 @@ final class SimLanes {
         return store.tasks.size() + files.tasks.size();
     }
 
-    Lanes lanes() {
-        return new Lanes(store, files, notifier, () -> closed = true);
+    NodeExecutors executors() {
+        return new NodeExecutors(store, files, notifier, () -> closed = true);
     }
 
     private final class Lane implements Executor, SimLoop.Lane {

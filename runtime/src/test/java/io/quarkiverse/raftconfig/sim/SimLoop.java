@@ -8,13 +8,13 @@ import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 
 /**
  * The loop of one process of a node. After a kill it does nothing any more. After a pause, as by SIGSTOP, it runs the tasks
  * that it has missed.
  */
-public final class SimLoop implements Loop {
+public final class SimLoop implements NodeEventLoop {
     private final VirtualTime time;
     private final SimClock clock;
     private final Runnable afterTask;

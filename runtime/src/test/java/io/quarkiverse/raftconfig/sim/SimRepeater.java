@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
-import io.quarkiverse.raftconfig.properties.state.InSession;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /**
@@ -30,10 +30,10 @@ final class SimRepeater {
 
     /** A write, and the revision that its answers name; 0 while there is none. */
     private static final class Sent {
-        private final InSession write;
+        private final SessionCommand write;
         private long revision;
 
-        Sent(InSession write) {
+        Sent(SessionCommand write) {
             this.write = write;
         }
     }
@@ -87,9 +87,9 @@ final class SimRepeater {
                 }));
     }
 
-    private InSession drawn(RaftNode node) {
+    private SessionCommand drawn(RaftNode node) {
         var change = new Transaction.Change(SimReverter.PREFIX + "0", "r" + ++serial, Expectation.none());
-        return new InSession(SESSION, serial, node.state().lastApplied(),
+        return new SessionCommand(SESSION, serial, node.state().lastApplied(),
                 new Transaction("repeater", null, null, List.of(change)));
     }
 

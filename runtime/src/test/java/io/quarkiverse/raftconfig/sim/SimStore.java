@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.SnapshotSink;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
@@ -180,7 +180,7 @@ final class SimStore implements RaftStore {
     }
 
     @Override
-    public Identity identity() {
+    public NodeIdentity identity() {
         return store.identity();
     }
 

@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.history.History;
 import io.quarkiverse.raftconfig.history.Verdict;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -268,8 +268,8 @@ final class Simulation {
         SimLoop loop = new SimLoop(time, node.clock(), () -> stepped(node));
         SimStore store = new SimStore(node.disk(), new StoreJudge(node), lives.split());
         SimLanes lanes = new SimLanes(time, loop, new LaneDisk(node, lives.split()));
-        RaftNode raft = RaftNode.start(settings(node), new RaftNode.Ports(loop, lanes.lanes(), store,
-                network.transport(node.number(), loop, versions.next(node)), new WorkTimes()), lives.split());
+        RaftNode raft = RaftNode.start(settings(node), new RaftNode.Ports(loop, lanes.executors(), store,
+                network.transport(node.number(), loop, versions.next(node)), new WorkTimeMetrics()), lives.split());
         node.life(new SimNode.Life(loop, lanes, store, raft));
         judge(invariant -> invariant.started(node));
     }

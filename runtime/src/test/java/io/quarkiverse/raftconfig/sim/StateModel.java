@@ -23,8 +23,8 @@ import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.InSession;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Entry;
@@ -164,8 +164,8 @@ final class StateModel extends Invariant {
     private void apply(long index, StampedCommand command) {
         timeMillis = Math.max(timeMillis, command.stamp().atMillis());
         shownMillis = command.stamp().shownMillis() == 0 ? timeMillis : command.stamp().shownMillis();
-        if (command instanceof InSession inSession) {
-            decideOnce(index, inSession);
+        if (command instanceof SessionCommand sessionCommand) {
+            decideOnce(index, sessionCommand);
         } else {
             decide(command);
         }
@@ -178,7 +178,7 @@ final class StateModel extends Invariant {
         }
     }
 
-    private void decideOnce(long index, InSession command) {
+    private void decideOnce(long index, SessionCommand command) {
         Made last = sessions.get(command.session());
         if (last == null ? command.begunAfter() < forgottenUpTo : command.serial() <= last.serial()) {
             seen.accept(Scene.COPY_ABSORBED);

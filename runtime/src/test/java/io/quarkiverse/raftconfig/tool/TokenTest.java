@@ -6,7 +6,7 @@ import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 
 /** The command that makes a follow token from the secret of the nodes. */
 class TokenTest {
@@ -19,7 +19,7 @@ class TokenTest {
 
         // then the output can be used as it is
         assertThat(token.code()).isEqualTo(RaftConfigTool.DONE);
-        assertThat(token.out()).isEqualTo(FollowToken.of(SECRET).text() + System.lineSeparator());
+        assertThat(token.out()).isEqualTo(SharedFollowerToken.of(SECRET).text() + System.lineSeparator());
         assertThat(token.err()).isEmpty();
     }
 

@@ -21,8 +21,8 @@ import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -40,7 +40,8 @@ class LargestImportTest {
     private static final int IMPORT_BYTES = 12 << 20;
     private static final int MESSAGE_BYTES = 40 << 20;
 
-    private final Encryption encryption = new Encryption("a", new Keyring("0123456789abcdefghijklmnopqrstuv", List.of()),
+    private final SecretEncryption encryption = new SecretEncryption("a",
+            new Keyring("0123456789abcdefghijklmnopqrstuv", List.of()),
             NameRules.DEFAULTS, Map::of);
     private final InMemoryNode node = new InMemoryNode();
     private final SecretWrites secrets = new SecretWrites(new NodeCalls(node, AnyThread.alone()), encryption);

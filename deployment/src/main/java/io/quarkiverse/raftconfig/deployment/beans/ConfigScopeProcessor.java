@@ -24,11 +24,11 @@ import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.runtime.LiveLifecycle;
 import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
-import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
+import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.live.CountsCalls;
-import io.quarkiverse.raftconfig.runtime.live.LiveJudge;
 import io.quarkiverse.raftconfig.runtime.live.LiveMappings;
 import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
+import io.quarkiverse.raftconfig.runtime.live.ReloadFailureProbe;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
@@ -87,7 +87,7 @@ public final class ConfigScopeProcessor {
             BuildProducer<ContextConfiguratorBuildItem> contexts) {
         if (isUsed(config, index)) {
             contexts.produce(new ContextConfiguratorBuildItem(
-                    phase.getContext().configure(ConfigScoped.class).normal().contextClass(ConfigContext.class)));
+                    phase.getContext().configure(ConfigScoped.class).normal().contextClass(ConfigScopeContext.class)));
         }
     }
 
@@ -98,7 +98,7 @@ public final class ConfigScopeProcessor {
             return;
         }
         beans.produce(AdditionalBeanBuildItem.builder().setUnremovable()
-                .addBeanClasses(LiveUpdates.class, LiveJudge.class, LiveLifecycle.class).build());
+                .addBeanClasses(LiveUpdates.class, ReloadFailureProbe.class, LiveLifecycle.class).build());
         beans.produce(new AdditionalBeanBuildItem(CountsCalls.class, CountsCalls.Counter.class, LiveMappings.Newest.class));
         IndexView classes = index.getComputingIndex();
         transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()
@@ -114,7 +114,7 @@ public final class ConfigScopeProcessor {
     @Record(ExecutionTime.STATIC_INIT)
     @Consume(BeanContainerBuildItem.class)
     void beansThatListNames(RaftConfigRecorder recorder, ValidationPhaseBuildItem phase, CombinedIndexBuildItem index) {
-        ConfigCalls calls = new ConfigCalls(index.getIndex());
+        ConfigCallFinder calls = new ConfigCallFinder(index.getIndex());
         Set<String> beans = phase.getContext().beans().withScope(SCOPE).stream().filter(calls::listsNames)
                 .map(BeanInfo::getIdentifier).collect(Collectors.toCollection(TreeSet::new));
         if (!beans.isEmpty()) {

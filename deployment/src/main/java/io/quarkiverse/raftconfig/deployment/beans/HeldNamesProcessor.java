@@ -22,8 +22,8 @@ import org.jboss.jandex.MethodInfo;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
-import io.quarkiverse.raftconfig.runtime.live.MayCopy;
-import io.quarkiverse.raftconfig.runtime.platform.HeldInjection;
+import io.quarkiverse.raftconfig.runtime.live.MayKeepValues;
+import io.quarkiverse.raftconfig.runtime.platform.HeldValueInjection;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
@@ -58,14 +58,15 @@ public final class HeldNamesProcessor {
             return;
         }
         IndexView application = index.getIndex();
-        beans.produce(new AdditionalBeanBuildItem(MayCopy.class, MayCopy.WhenCreated.class, MayCopy.OfMethod.class,
-                MayCopy.OfCreation.class));
+        beans.produce(
+                new AdditionalBeanBuildItem(MayKeepValues.class, MayKeepValues.WhenCreated.class, MayKeepValues.OfMethod.class,
+                        MayKeepValues.OfCreation.class));
         transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses().priority(PRIORITY)
                 .when(it -> canBeIntercepted(it.declaration().asClass(), application)
                         && !it.hasAnnotation(ConfigScoped.class) && !it.hasAnnotation(RequestScoped.class))
-                .transform(it -> it.add(MayCopy.WhenCreated.class))));
+                .transform(it -> it.add(MayKeepValues.WhenCreated.class))));
         transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods().priority(PRIORITY)
-                .when(it -> canBeIntercepted(it.declaration().asMethod(), application) && hasLastingResult(it))
+                .when(it -> canBeIntercepted(it.declaration().asMethod(), application) && hasKeptResult(it))
                 .transform(it -> it.add(binding(it)))));
     }
 
@@ -74,9 +75,10 @@ public final class HeldNamesProcessor {
     @Consume(BeanContainerBuildItem.class)
     void applicationPackages(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index) {
         if (config.live().isPresent()) {
-            recorder.setApplicationPackages(index.getIndex().getKnownClasses().stream().filter(it -> !BeanClasses.isLibrary(it))
-                    .map(it -> DotNames.packagePrefix(it.name()))
-                    .collect(Collectors.toCollection(TreeSet::new)));
+            recorder.setApplicationPackages(
+                    index.getIndex().getKnownClasses().stream().filter(it -> !ReloadableClassCheck.isLibrary(it))
+                            .map(it -> DotNames.packagePrefix(it.name()))
+                            .collect(Collectors.toCollection(TreeSet::new)));
         }
     }
 
@@ -84,11 +86,12 @@ public final class HeldNamesProcessor {
     @BuildStep
     @Record(ExecutionTime.STATIC_INIT)
     @Consume(BeanContainerBuildItem.class)
-    void knownCopies(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index,
-            ValidationPhaseBuildItem phase, StayingBeansBuildItem staying, List<ConfigClassBuildItem> classes) {
+    void knownMappingCalls(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index,
+            ValidationPhaseBuildItem phase, NonReloadableBeansBuildItem nonReloadable, List<ConfigClassBuildItem> classes) {
         if (config.holdsNames()) {
-            recorder.holdFromTheStart(new MappingCopies(index.getIndex(), phase.getContext().beans().collect(), staying,
-                    classes.stream().filter(ConfigScopeProcessor::canBeLive).toList()).prefixesByPlace());
+            recorder.holdFromTheStart(
+                    new MappingCallFinder(index.getIndex(), phase.getContext().beans().collect(), nonReloadable,
+                            classes.stream().filter(ConfigScopeProcessor::canBeLive).toList()).prefixesByPlace());
         }
     }
 
@@ -96,7 +99,7 @@ public final class HeldNamesProcessor {
         boolean canBeBean = type.nestingType() == ClassInfo.NestingType.TOP_LEVEL
                 || (type.nestingType() == ClassInfo.NestingType.INNER && Modifier.isStatic(type.flags()));
         return canBeBean && !type.isInterface() && !type.isEnum() && application.getClassByName(type.name()) != null
-                && !BeanClasses.isLibrary(type) && !type.hasDeclaredAnnotation(DotNames.INTERCEPTOR)
+                && !ReloadableClassCheck.isLibrary(type) && !type.hasDeclaredAnnotation(DotNames.INTERCEPTOR)
                 && !type.hasDeclaredAnnotation(DotNames.DECORATOR);
     }
 
@@ -108,17 +111,17 @@ public final class HeldNamesProcessor {
                 && type.constructors().stream().noneMatch(it -> Modifier.isPrivate(it.flags()));
     }
 
-    private static boolean hasLastingResult(TransformationContext method) {
-        return method.hasAnnotation(BeanClasses.CACHE_RESULT) || (method.hasAnnotation(DotNames.PRODUCES)
+    private static boolean hasKeptResult(TransformationContext method) {
+        return method.hasAnnotation(ReloadableClassCheck.CACHE_RESULT) || (method.hasAnnotation(DotNames.PRODUCES)
                 && !method.hasAnnotation(ConfigScoped.class) && !method.hasAnnotation(RequestScoped.class));
     }
 
     private static AnnotationInstance binding(TransformationContext method) {
         MethodInfo declaration = method.declaration().asMethod();
-        boolean isShared = Stream.of(BeanClasses.CACHE_RESULT, DotNames.APPLICATION_SCOPED, DotNames.SINGLETON)
+        boolean isShared = Stream.of(ReloadableClassCheck.CACHE_RESULT, DotNames.APPLICATION_SCOPED, DotNames.SINGLETON)
                 .anyMatch(method::hasAnnotation);
-        return AnnotationInstance.builder(MayCopy.class)
-                .add("place", MappingCopies.place(declaration))
+        return AnnotationInstance.builder(MayKeepValues.class)
+                .add("place", MappingCallFinder.place(declaration))
                 .add("dependent", !isShared).buildWithTarget(declaration);
     }
 
@@ -126,11 +129,12 @@ public final class HeldNamesProcessor {
     void injectionByProducers(RaftConfigBuildTimeConfig config, BuildProducer<AdditionalBeanBuildItem> beans,
             BuildProducer<AnnotationsTransformerBuildItem> transformers) {
         if (config.holdsNames()) {
-            beans.produce(new AdditionalBeanBuildItem(HeldInjection.OfHeldValues.class, HeldInjection.OfProducers.class));
+            beans.produce(
+                    new AdditionalBeanBuildItem(HeldValueInjection.OfHeldValues.class, HeldValueInjection.OfProducers.class));
             transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
                     .whenMethod(it -> it.declaringClass().name().equals(DotName.createSimple(ConfigProducer.class))
                             && it.hasDeclaredAnnotation(CONFIG_PROPERTY))
-                    .transform(it -> it.add(HeldInjection.OfHeldValues.class))));
+                    .transform(it -> it.add(HeldValueInjection.OfHeldValues.class))));
         }
     }
 
@@ -143,9 +147,9 @@ public final class HeldNamesProcessor {
         // With the lowest priority, so that a mock of the application wins.
         discovered.getInjectionPoints().stream().filter(it -> it.getRequiredQualifier(CONFIG_PROPERTY) != null)
                 .map(InjectionPointInfo::getRequiredType).filter(it -> !ConfigBuildStep.isHandledByProducers(it)).distinct()
-                .forEach(type -> beans.produce(SyntheticBeanBuildItem.configure(HeldInjection.OfOtherTypes.class)
+                .forEach(type -> beans.produce(SyntheticBeanBuildItem.configure(HeldValueInjection.OfOtherTypes.class)
                         .providerType(type).types(type).addQualifier(CONFIG_PROPERTY).alternative(true)
                         .priority(Integer.MIN_VALUE).addInjectionPoint(ClassType.create(InjectionPoint.class))
-                        .creator(HeldInjection.OfOtherTypes.class).param("requiredType", type.name().toString()).done()));
+                        .creator(HeldValueInjection.OfOtherTypes.class).param("requiredType", type.name().toString()).done()));
     }
 }

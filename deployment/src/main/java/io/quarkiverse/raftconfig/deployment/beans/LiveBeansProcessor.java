@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.runtime.live.StayingBeans;
+import io.quarkiverse.raftconfig.runtime.live.NonReloadableBeans;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
@@ -43,23 +43,23 @@ import io.quarkus.deployment.builditem.nativeimage.NativeImageResourceBuildItem;
 public final class LiveBeansProcessor {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".deployment.LiveBeansProcessor");
 
-    private static BeanClasses classes(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index) {
-        return new BeanClasses(index.getIndex(), index.getComputingIndex(), config.liveExclude().orElse(List.of()));
+    private static ReloadableClassCheck classCheck(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index) {
+        return new ReloadableClassCheck(index.getIndex(), index.getComputingIndex(), config.liveExclude().orElse(List.of()));
     }
 
     @BuildStep
     void beans(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index,
             BuildProducer<AnnotationsTransformerBuildItem> transformers) {
         if (config.makesLive(Live.BEANS)) {
-            BeanClasses classes = classes(config, index);
-            classes.requireExcludedClasses();
+            ReloadableClassCheck classCheck = classCheck(config, index);
+            classCheck.requireExcludedClasses();
             transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()
                     .priority(ConfigScopeProcessor.LAST).when(it -> {
                         ClassInfo type = it.declaration().asClass();
-                        return classes.isOfApplication(type) && classes.hasOneInstance(type, it.annotations())
-                                && (classes.hasPlainProperty(type)
-                                        || (config.makesLive(Live.MAPPINGS) && classes.injectsMapping(type)))
-                                && classes.whyItKeepsItsScope(type, it.hasAnnotation(ApplicationScoped.class)) == null;
+                        return classCheck.isOfApplication(type) && classCheck.hasOneInstance(type, it.annotations())
+                                && (classCheck.hasPlainProperty(type)
+                                        || (config.makesLive(Live.MAPPINGS) && classCheck.injectsMapping(type)))
+                                && classCheck.whyItKeepsItsScope(type, it.hasAnnotation(ApplicationScoped.class)) == null;
                     }).transform(LiveBeansProcessor::changeScope)));
         }
     }
@@ -71,84 +71,87 @@ public final class LiveBeansProcessor {
 
     /** The scope is given before ArC has resolved anything. Only now is it known what each bean owns. */
     @BuildStep
-    StayingBeansBuildItem staying(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index,
+    NonReloadableBeansBuildItem nonReloadable(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index,
             ValidationPhaseBuildItem phase,
             BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
         List<BeanInfo> beans = phase.getContext().beans().collect();
-        BeanClasses classes = classes(config, index);
-        OwnedBeans owned = new OwnedBeans(beans, classes, index.getComputingIndex());
+        ReloadableClassCheck classCheck = classCheck(config, index);
+        DependentBeanAnalyzer dependentAnalyzer = new DependentBeanAnalyzer(beans, classCheck, index.getComputingIndex());
         Map<BeanInfo, String> reasons = new HashMap<>();
-        Set<BeanInfo> withLastingResults = new HashSet<>();
+        Set<BeanInfo> withKeptResults = new HashSet<>();
         for (BeanInfo bean : beans) {
-            if (!bean.isClassBean() || !classes.isOfApplication(bean.getImplClazz())) {
+            if (!bean.isClassBean() || !classCheck.isOfApplication(bean.getImplClazz())) {
                 continue;
             }
             // Another extension may have added the annotation.
-            boolean isCached = bean.hasAroundInvokeInterceptorWithBinding(BeanClasses.CACHE_RESULT);
-            if (isCached || (LivePoints.isScoped(bean) && classes.lastingResults(bean.getImplClazz()).findAny().isPresent())) {
-                withLastingResults.add(bean);
+            boolean isCached = bean.hasAroundInvokeInterceptorWithBinding(ReloadableClassCheck.CACHE_RESULT);
+            if (isCached || (LiveInjectionPoints.isScoped(bean)
+                    && classCheck.keptResults(bean.getImplClazz()).findAny().isPresent())) {
+                withKeptResults.add(bean);
             }
             if (hasScopeFromSetting(bean, index.getIndex())) {
-                String reason = isCached ? BeanClasses.CACHED : owned.whyItMustStay(bean);
+                String reason = isCached ? ReloadableClassCheck.CACHED : dependentAnalyzer.whyNotReloadable(bean);
                 if (reason != null) {
                     reasons.put(bean, reason);
                 }
             }
         }
         if (!reasons.isEmpty()) {
-            resources.produce(new GeneratedResourceBuildItem(StayingBeans.RESOURCE, reasons.keySet().stream()
+            resources.produce(new GeneratedResourceBuildItem(NonReloadableBeans.RESOURCE, reasons.keySet().stream()
                     .map(BeanInfo::getIdentifier).sorted().collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8)));
-            images.produce(new NativeImageResourceBuildItem(StayingBeans.RESOURCE));
+            images.produce(new NativeImageResourceBuildItem(NonReloadableBeans.RESOURCE));
         }
-        StayingBeansBuildItem staying = new StayingBeansBuildItem(reasons.keySet(), withLastingResults);
+        NonReloadableBeansBuildItem nonReloadable = new NonReloadableBeansBuildItem(reasons.keySet(), withKeptResults);
         if (config.makesLive(Live.BEANS)) {
-            logBeansThatStay(beans, reasons, classes,
-                    new LivePoints(beans, staying, index.getComputingIndex(), config.makesLive(Live.MAPPINGS)));
+            logNonReloadableBeans(beans, reasons, classCheck,
+                    new LiveInjectionPoints(beans, nonReloadable, index.getComputingIndex(), config.makesLive(Live.MAPPINGS)));
         }
         for (String name : config.liveExclude().orElse(List.of())) {
             if (beans.stream()
-                    .anyMatch(it -> LivePoints.isScoped(it) && !staying.stays(it) && it.hasType(DotName.createSimple(name)))) {
+                    .anyMatch(it -> LiveInjectionPoints.isScoped(it) && !nonReloadable.isNonReloadable(it)
+                            && it.hasType(DotName.createSimple(name)))) {
                 LOG.warnf(
                         "quarkus.raft-config.live-exclude names %s, which is still live. The setting does not apply to "
                                 + "@ConfigScoped beans, mappings and REST clients.",
                         name);
             }
         }
-        return staying;
+        return nonReloadable;
     }
 
     private static boolean hasScopeFromSetting(BeanInfo bean, IndexView index) {
-        return LivePoints.isScoped(bean) && !LivePoints.isAnnotated(bean, index);
+        return LiveInjectionPoints.isScoped(bean) && !LiveInjectionPoints.isAnnotated(bean, index);
     }
 
     /** @param reasons of the beans that have got the scope, and stay all the same */
-    private static void logBeansThatStay(List<BeanInfo> beans, Map<BeanInfo, String> reasons, BeanClasses classes,
-            LivePoints points) {
+    private static void logNonReloadableBeans(List<BeanInfo> beans, Map<BeanInfo, String> reasons,
+            ReloadableClassCheck classCheck,
+            LiveInjectionPoints points) {
         Set<BeanInfo> producing = beans.stream().filter(BeanInfo::isProducer).map(BeanInfo::getDeclaringBean)
                 .collect(Collectors.toSet());
         SortedSet<String> lines = new TreeSet<>();
         for (BeanInfo bean : beans) {
-            if (bean.isSynthetic() || !classes.isOfApplication(OwnedBeans.declaringClass(bean))) {
+            if (bean.isSynthetic() || !classCheck.isOfApplication(DependentBeanAnalyzer.declaringClass(bean))) {
                 continue;
             }
-            ClassInfo type = OwnedBeans.declaringClass(bean);
-            boolean isKept = (!LivePoints.isScoped(bean) || reasons.containsKey(bean))
+            ClassInfo type = DependentBeanAnalyzer.declaringClass(bean);
+            boolean isKept = (!LiveInjectionPoints.isScoped(bean) || reasons.containsKey(bean))
                     && bean.getAllInjectionPoints().stream().anyMatch(points::isKept);
-            if (isKept && bean.isProducerMethod() && classes.hasPlainProperty(bean.getTarget().orElseThrow().asMethod())) {
+            if (isKept && bean.isProducerMethod() && classCheck.hasPlainProperty(bean.getTarget().orElseThrow().asMethod())) {
                 lines.add(type.name() + "#" + bean.getTarget().orElseThrow().asMethod().name() + "(): it is a producer");
             }
-            if (!bean.isClassBean() || !classes.hasPlainProperty(type)) {
+            if (!bean.isClassBean() || !classCheck.hasPlainProperty(type)) {
                 continue;
             }
             if (reasons.containsKey(bean)) {
                 lines.add(type.name() + ": " + reasons.get(bean));
-            } else if (hasOneInstance(bean, classes)) {
+            } else if (hasOneInstance(bean, classCheck)) {
                 lines.add(type.name() + ": "
                         + Objects.requireNonNullElse(
-                                classes.whyItKeepsItsScope(type, BuiltinScope.APPLICATION.is(bean.getScope())),
+                                classCheck.whyItKeepsItsScope(type, BuiltinScope.APPLICATION.is(bean.getScope())),
                                 "it has its scope from a stereotype, a superclass or another extension"));
             } else if (isKept && BuiltinScope.DEPENDENT.is(bean.getScope())) {
-                lines.add(type.name() + ": " + (producing.contains(bean) ? BeanClasses.PRODUCES
+                lines.add(type.name() + ": " + (producing.contains(bean) ? ReloadableClassCheck.PRODUCES
                         : "it is @Dependent, and a bean that stays injects it"));
             }
         }
@@ -159,9 +162,9 @@ public final class LiveBeansProcessor {
     }
 
     /** The implementation of an interface with {@code @Path} is {@code @Dependent}, but Quarkus REST creates it only once. */
-    private static boolean hasOneInstance(BeanInfo bean, BeanClasses classes) {
+    private static boolean hasOneInstance(BeanInfo bean, ReloadableClassCheck classCheck) {
         if (BuiltinScope.DEPENDENT.is(bean.getScope())) {
-            return classes.hasOneInstance(bean.getImplClazz(), bean.getImplClazz().declaredAnnotations());
+            return classCheck.hasOneInstance(bean.getImplClazz(), bean.getImplClazz().declaredAnnotations());
         }
         return BuiltinScope.APPLICATION.is(bean.getScope()) || BuiltinScope.SINGLETON.is(bean.getScope());
     }

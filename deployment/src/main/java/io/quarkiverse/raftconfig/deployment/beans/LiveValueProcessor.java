@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jboss.jandex.AnnotationInstance;
 
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
-import io.quarkiverse.raftconfig.runtime.DeployedLiveValues;
+import io.quarkiverse.raftconfig.runtime.ConstantLiveValueProducer;
 import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
 import io.quarkiverse.raftconfig.runtime.schema.LiveValueExtractor;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
@@ -48,7 +48,7 @@ public final class LiveValueProcessor {
 
     @BuildStep(onlyIfNot = RaftConfigEnabled.class)
     AdditionalBeanBuildItem withoutNode() {
-        return AdditionalBeanBuildItem.unremovableOf(DeployedLiveValues.class);
+        return AdditionalBeanBuildItem.unremovableOf(ConstantLiveValueProducer.class);
     }
 
     @BuildStep(onlyIfNot = RaftConfigEnabled.class)

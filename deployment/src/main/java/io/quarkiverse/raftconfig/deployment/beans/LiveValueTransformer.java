@@ -10,14 +10,14 @@ import org.jboss.jandex.IndexView;
 import org.jboss.jandex.Type;
 
 import io.quarkiverse.raftconfig.LiveValue;
-import io.quarkiverse.raftconfig.runtime.LiveValueOf;
+import io.quarkiverse.raftconfig.runtime.LiveValueQualifier;
 import io.quarkus.arc.processor.InjectionPointsTransformer;
 import io.smallrye.config.ConfigMapping;
 
-/** Puts {@link LiveValueOf} where the application injects a {@code LiveValue}. */
+/** Puts {@link LiveValueQualifier} where the application injects a {@code LiveValue}. */
 public record LiveValueTransformer(IndexView index) implements InjectionPointsTransformer {
     public static final DotName LIVE_VALUE = DotName.createSimple(LiveValue.class);
-    public static final DotName LIVE_VALUE_OF = DotName.createSimple(LiveValueOf.class);
+    public static final DotName LIVE_VALUE_OF = DotName.createSimple(LiveValueQualifier.class);
     private static final DotName CONFIG_PROPERTY = DotName.createSimple(ConfigProperty.class);
     private static final DotName CONFIG_MAPPING = DotName.createSimple(ConfigMapping.class);
 
@@ -46,7 +46,7 @@ public record LiveValueTransformer(IndexView index) implements InjectionPointsTr
     }
 
     private static void replace(TransformationContext context, boolean mapping, String name, Type type, String defaultValue) {
-        context.transform().removeAll().add(LiveValueOf.class,
+        context.transform().removeAll().add(LiveValueQualifier.class,
                 AnnotationValue.createStringValue("name", name),
                 AnnotationValue.createStringValue("type", JandexTypes.valueType(type).toString()),
                 AnnotationValue.createBooleanValue("mapping", mapping),

@@ -4,7 +4,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.generation.Generation;
+import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigMapping.NamingStrategy;
 import io.smallrye.config.ConfigMappingInterface;
@@ -36,7 +36,7 @@ public record MappingNaming(NamingStrategy strategy, boolean beanStyle) {
 
     /** By the name of each method of a mapping, the name of its property, or the prefix of its group. */
     static SortedMap<String, String> prefixesByMethod(Class<?> type, String prefix) {
-        ConfigMappingInterface root = Generation.CURRENT.mapping(type);
+        ConfigMappingInterface root = QuarkusCompat.CURRENT.mapping(type);
         SortedMap<String, String> prefixes = new TreeMap<>();
         for (Property property : root.getProperties()) {
             String method = property.getMethod().getName();

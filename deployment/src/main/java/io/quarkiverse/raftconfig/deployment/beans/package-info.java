@@ -1,6 +1,7 @@
 /**
- * Decides which beans and mappings are live. Start reading at {@link LiveBeansProcessor}, which asks {@link BeanClasses} and
- * {@link OwnedBeans} whether a bean can be created anew without harm.
+ * Decides which beans and mappings are live. Start reading at {@link LiveBeansProcessor}, which asks
+ * {@link ReloadableClassCheck} and
+ * {@link DependentBeanAnalyzer} whether a bean can be created anew without harm.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.deployment.beans;

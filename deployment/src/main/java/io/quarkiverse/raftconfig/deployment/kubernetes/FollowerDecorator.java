@@ -21,9 +21,9 @@ final class FollowerDecorator extends Decorator<KubernetesListBuilder> {
     private static final String SECRET = "raft-config-follow-token";
     private static final List<String> CREDENTIALS = List.of("follow-token", "peer.secret", "peer.tls-configuration-name");
 
-    private final Workload workload;
+    private final ApplicationWorkload workload;
 
-    FollowerDecorator(Workload workload) {
+    FollowerDecorator(ApplicationWorkload workload) {
         this.workload = workload;
     }
 

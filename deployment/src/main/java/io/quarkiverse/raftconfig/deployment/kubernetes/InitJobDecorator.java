@@ -29,9 +29,9 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
     /** The default of Quarkus for the container that waits for the Job. */
     private static final String WAIT_IMAGE = "groundnuty/k8s-wait-for:";
 
-    private final Workload workload;
+    private final ApplicationWorkload workload;
 
-    InitJobDecorator(Workload workload) {
+    InitJobDecorator(ApplicationWorkload workload) {
         this.workload = workload;
     }
 

@@ -22,7 +22,7 @@ final class KubernetesProcessor {
         // Without that extension there are no targets, and the classes of the decorators can't be loaded.
         targets.stream().filter(KubernetesDeploymentTargetBuildItem::isEnabled)
                 .map(KubernetesDeploymentTargetBuildItem::getName).distinct().forEach(it -> {
-                    Workload workload = new Workload(name(it, application),
+                    ApplicationWorkload workload = new ApplicationWorkload(name(it, application),
                             ConfigProvider.getConfig().unwrap(SmallRyeConfig.class));
                     decorators.produce(new DecoratorBuildItem(it, new StatefulSetDecorator(it, workload)));
                     decorators.produce(new DecoratorBuildItem(it, new ReadinessDecorator(workload)));

@@ -30,7 +30,7 @@ import io.quarkus.runtime.configuration.DurationConverter;
  *
  * @param wanted the pod of {@code k8s/}
  */
-record MemberPod(Workload workload, PodSpec pod, PodSpec wanted) {
+record MemberPod(ApplicationWorkload workload, PodSpec pod, PodSpec wanted) {
 
     private static final Logger LOG = Logger.getLogger("io.quarkiverse.raftconfig");
 

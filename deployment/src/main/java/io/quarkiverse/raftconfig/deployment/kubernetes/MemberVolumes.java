@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
  *
  * @param wanted the set of {@code k8s/}
  */
-record MemberVolumes(Workload workload, StatefulSetSpec set, StatefulSetSpec wanted) {
+record MemberVolumes(ApplicationWorkload workload, StatefulSetSpec set, StatefulSetSpec wanted) {
 
     /** For a volume whose usual name the application has taken. */
     private static final String PREFIX = "raft-config-";

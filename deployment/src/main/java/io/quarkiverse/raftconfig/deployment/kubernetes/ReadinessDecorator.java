@@ -14,9 +14,9 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 
 /** Generated pods stay ready while the store is down, unless the application has chosen its readiness. */
 final class ReadinessDecorator extends Decorator<KubernetesListBuilder> {
-    private final Workload workload;
+    private final ApplicationWorkload workload;
 
-    ReadinessDecorator(Workload workload) {
+    ReadinessDecorator(ApplicationWorkload workload) {
         this.workload = workload;
     }
 

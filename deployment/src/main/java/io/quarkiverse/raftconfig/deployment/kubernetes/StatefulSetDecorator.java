@@ -41,10 +41,10 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
     private static final String VERSION = "app.kubernetes.io/version";
 
     private final String target;
-    private final Workload workload;
+    private final ApplicationWorkload workload;
 
     /** @param target as in {@code quarkus.kubernetes.deployment-target} */
-    StatefulSetDecorator(String target, Workload workload) {
+    StatefulSetDecorator(String target, ApplicationWorkload workload) {
         this.target = target;
         this.workload = workload;
     }

@@ -23,7 +23,7 @@ import io.quarkus.deployment.annotations.BuildStep;
  */
 public final class CredentialsProcessor {
 
-    private static final String PROVIDER = "io.quarkiverse.raftconfig.runtime.platform.StoredCredentials";
+    private static final String PROVIDER = "io.quarkiverse.raftconfig.runtime.platform.StoredCredentialsProvider";
     private static final String CREDENTIALS = ".credentials-provider";
     private static final String BEAN = CREDENTIALS + "-name";
 

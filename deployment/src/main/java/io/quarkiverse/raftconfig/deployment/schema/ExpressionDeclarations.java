@@ -17,8 +17,8 @@ import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.IndexView;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.generation.Generation;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.compat.QuarkusCompat;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
@@ -129,7 +129,7 @@ final class ExpressionDeclarations {
             for (String property : source.getPropertyNames()) {
                 String value = source.getValue(property);
                 for (String name : names(value == null ? "" : value)) {
-                    declarations.add(new Declaration(name, TEXT, true, isLive.test(Name.of(property).withoutProfile()),
+                    declarations.add(new Declaration(name, TEXT, true, isLive.test(ParsedName.of(property).withoutProfile()),
                             Declaration.CONFIGURATION, property, false, null, List.of()));
                 }
             }
@@ -164,7 +164,7 @@ final class ExpressionDeclarations {
         if (!text.contains("${")) {
             return List.of();
         }
-        return Generation.CURRENT.expression(text).getReferencedStrings().stream()
+        return QuarkusCompat.CURRENT.expression(text).getReferencedStrings().stream()
                 .filter(name -> !name.isEmpty() && !name.contains("::")).toList();
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 
 import org.eclipse.microprofile.config.spi.Converter;
 
-import io.quarkiverse.raftconfig.properties.name.Flags;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
@@ -20,7 +20,8 @@ public final class FlagsBuildItem extends SimpleBuildItem {
 
     /** @param converter checks each value before it is written */
     public <T> FlagsBuildItem(Class<T> type, Class<? extends Converter<T>> converter) {
-        declaration = new Declaration(Flags.PREFIX + "*", ValueType.of(type), true, true, converter.getName(), "convert(text)",
+        declaration = new Declaration(FeatureFlags.PREFIX + "*", ValueType.of(type), true, true, converter.getName(),
+                "convert(text)",
                 false, converter.getName(), List.of());
     }
 

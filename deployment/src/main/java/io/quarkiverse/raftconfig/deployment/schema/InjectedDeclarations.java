@@ -21,7 +21,7 @@ import org.jboss.jandex.Type;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.deployment.beans.JandexTypes;
-import io.quarkiverse.raftconfig.deployment.beans.LivePoints;
+import io.quarkiverse.raftconfig.deployment.beans.LiveInjectionPoints;
 import io.quarkiverse.raftconfig.deployment.beans.LiveValueTransformer;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.Trait;
@@ -39,10 +39,10 @@ final class InjectedDeclarations {
 
     private final InjectionPointInfo point;
     private final ConstraintTexts constraints;
-    private final LivePoints points;
+    private final LiveInjectionPoints points;
     private @Nullable String defaultValue;
 
-    InjectedDeclarations(InjectionPointInfo point, ConstraintTexts constraints, LivePoints points) {
+    InjectedDeclarations(InjectionPointInfo point, ConstraintTexts constraints, LiveInjectionPoints points) {
         this.points = points;
         this.point = point;
         this.constraints = constraints;

@@ -9,7 +9,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
@@ -45,7 +45,7 @@ public final class LiveCachesProcessor {
 
     /** The type of a cache is fixed by the build. Its own type wins over that of all caches. */
     static boolean isCaffeine(String cache, Config config) {
-        return Stream.concat(Name.formsOf(cache).stream().map(it -> it + ".type"), Stream.of("type"))
+        return Stream.concat(ParsedName.formsOf(cache).stream().map(it -> it + ".type"), Stream.of("type"))
                 .flatMap(it -> config.getOptionalValue("quarkus.cache." + it, String.class).stream()).findFirst()
                 .orElse("caffeine").equals("caffeine");
     }
@@ -79,7 +79,7 @@ public final class LiveCachesProcessor {
         return LIMITS.stream()
                 .map(limit -> new SettingBuildItem("io.quarkus.cache.CaffeineCache", cache + "(" + limit.name + ")",
                         ValueType.of(limit.type), true,
-                        Name.formsOf(cache).stream().map(it -> PREFIX + it + "." + limit.name).toList(),
+                        ParsedName.formsOf(cache).stream().map(it -> PREFIX + it + "." + limit.name).toList(),
                         List.of(PREFIX + limit.name)));
     }
 }

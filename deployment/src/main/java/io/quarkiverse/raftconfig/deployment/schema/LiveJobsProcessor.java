@@ -5,7 +5,7 @@ import org.jboss.logging.Logger;
 
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.runtime.platform.SchedulerInsides;
+import io.quarkiverse.raftconfig.runtime.platform.SchedulerInternals;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.UnremovableBeanBuildItem;
@@ -32,7 +32,7 @@ public final class LiveJobsProcessor {
     }
 
     static boolean areLive(RaftConfigBuildTimeConfig config, Capabilities capabilities) {
-        return areWanted(config, capabilities) && SchedulerInsides.areKnown();
+        return areWanted(config, capabilities) && SchedulerInternals.areKnown();
     }
 
     @BuildStep
@@ -44,7 +44,7 @@ public final class LiveJobsProcessor {
                     .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
             kept.produce(UnremovableBeanBuildItem.beanTypes(DotName.createSimple("io.quarkus.scheduler.Scheduler"),
                     DotName.createSimple("io.quarkus.scheduler.common.runtime.SchedulerContext")));
-            reflection.produce(ReflectiveClassBuildItem.builder(SchedulerInsides.classes().toArray(String[]::new))
+            reflection.produce(ReflectiveClassBuildItem.builder(SchedulerInternals.classes().toArray(String[]::new))
                     .constructors().methods().fields().build());
             proxies.produce(new NativeImageProxyDefinitionBuildItem("io.quarkus.scheduler.Scheduled"));
         } else if (areWanted(config, capabilities)) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jboss.jandex.DotName;
 
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
@@ -53,7 +53,7 @@ public final class LivePoolsProcessor {
         for (BeanInfo pool : beans.getContext().beans().syntheticBeans().withBeanType(POOL)) {
             String name = pool.getQualifier(QUALIFIER).map(it -> it.value().asString()).orElse("");
             List<String> prefixes = name.isEmpty() ? List.of(PREFIX)
-                    : Name.formsOf(name).stream().map(it -> PREFIX + it + ".").toList();
+                    : ParsedName.formsOf(name).stream().map(it -> PREFIX + it + ".").toList();
             SETTINGS.forEach((setting, type) -> settings.produce(
                     new SettingBuildItem(POOL.toString(), (name.isEmpty() ? "<default>" : name) + "(" + setting + ")",
                             ValueType.of(type), true, prefixes.stream().map(it -> it + "jdbc." + setting).toList(),

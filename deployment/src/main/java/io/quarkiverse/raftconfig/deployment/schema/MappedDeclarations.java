@@ -16,8 +16,8 @@ import org.eclipse.microprofile.config.spi.Converter;
 import org.jboss.jandex.DotName;
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.deployment.beans.MappingNaming;
-import io.quarkiverse.raftconfig.generation.Generation;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
 import io.quarkiverse.raftconfig.runtime.schema.Trait;
@@ -75,7 +75,7 @@ final class MappedDeclarations {
     }
 
     private List<Declaration> read(String prefix) {
-        ConfigMappingInterface root = Generation.CURRENT.mapping(configClass);
+        ConfigMappingInterface root = QuarkusCompat.CURRENT.mapping(configClass);
         group(prefix, root, MappingNaming.DEFAULT.in(root));
         return declarations;
     }

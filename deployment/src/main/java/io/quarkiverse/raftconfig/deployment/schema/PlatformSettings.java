@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
@@ -46,9 +46,9 @@ record PlatformSettings(ReadResult mappings, Set<String> artifacts, ConstraintTe
     /** Whether an installed extension uses the first two segments of {@code name}, such as {@code quarkus.http}. */
     boolean hasExtensionFor(String name) {
         String extension = Schema.extensionOf(name);
-        return mappings.getAllMappings().stream().anyMatch(it -> Name.isBelow(extension, it.getPrefix())
-                || (Name.isBelow(it.getPrefix(), extension)
-                        && it.getProperties().keySet().stream().anyMatch(known -> Name.isBelow(extension, known))));
+        return mappings.getAllMappings().stream().anyMatch(it -> ParsedName.isBelow(extension, it.getPrefix())
+                || (ParsedName.isBelow(it.getPrefix(), extension)
+                        && it.getProperties().keySet().stream().anyMatch(known -> ParsedName.isBelow(extension, known))));
     }
 
     /** The settings below the {@code prefixes} in {@code quarkus.raft-config.open}. */
@@ -82,14 +82,15 @@ record PlatformSettings(ReadResult mappings, Set<String> artifacts, ConstraintTe
     }
 
     private Stream<Declaration> below(String prefix, List<ConfigClass> classes) {
-        return classes.stream().filter(it -> Name.isBelow(it.getPrefix(), prefix) || Name.isBelow(prefix, it.getPrefix()))
+        return classes.stream()
+                .filter(it -> ParsedName.isBelow(it.getPrefix(), prefix) || ParsedName.isBelow(prefix, it.getPrefix()))
                 .flatMap(it -> MappedDeclarations.ofMapping(it.getType(), it.getPrefix(), false, constraints).stream())
                 .flatMap(it -> Stream.ofNullable(within(prefix, it)));
     }
 
     /** Null unless it is below {@code prefix}. A key in the prefix, such as the name of a client, takes the place of a star. */
     private static @Nullable Declaration within(String prefix, Declaration setting) {
-        List<String> wanted = Name.of(prefix).segments().stream().map(Name.Segment::upToHere).toList();
+        List<String> wanted = ParsedName.of(prefix).segments().stream().map(ParsedName.Segment::upToHere).toList();
         String name = setting.name();
         for (int i = 1; i < wanted.size(); i++) {
             String wild = wanted.get(i - 1) + ".*";
@@ -97,7 +98,7 @@ record PlatformSettings(ReadResult mappings, Set<String> artifacts, ConstraintTe
                 name = wanted.get(i) + name.substring(wild.length());
             }
         }
-        return !Name.isBelow(prefix, name) ? null
+        return !ParsedName.isBelow(prefix, name) ? null
                 : new Declaration(name, setting.type(), setting.optional(), false, setting.declaredIn(), setting.member(), true,
                         setting.converter(), setting.constraints(), null, false, setting.traits());
     }

@@ -12,7 +12,7 @@ import org.jboss.jandex.IndexView;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
@@ -79,7 +79,7 @@ public final class RestClientNamesProcessor {
         }
 
         private Stream<String> ofQuarkus(String setting) {
-            return Stream.of(key, type, simpleName).flatMap(it -> Name.formsOf(it).stream())
+            return Stream.of(key, type, simpleName).flatMap(it -> ParsedName.formsOf(it).stream())
                     .map(it -> PREFIX + it + "." + setting);
         }
     }

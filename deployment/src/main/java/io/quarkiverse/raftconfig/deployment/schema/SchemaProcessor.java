@@ -14,10 +14,10 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jboss.jandex.IndexView;
 
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
-import io.quarkiverse.raftconfig.deployment.beans.ConfigCalls;
-import io.quarkiverse.raftconfig.deployment.beans.LivePoints;
+import io.quarkiverse.raftconfig.deployment.beans.ConfigCallFinder;
+import io.quarkiverse.raftconfig.deployment.beans.LiveInjectionPoints;
 import io.quarkiverse.raftconfig.deployment.beans.LiveValueProcessor;
-import io.quarkiverse.raftconfig.deployment.beans.StayingBeansBuildItem;
+import io.quarkiverse.raftconfig.deployment.beans.NonReloadableBeansBuildItem;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
@@ -50,14 +50,15 @@ public final class SchemaProcessor {
     @BuildStep
     SchemaBuildItem schema(ValidationPhaseBuildItem beans, List<ConfigMappingBuildItem> mappings,
             List<ConfigPropertiesBuildItem> classes, CombinedIndexBuildItem index, List<SettingBuildItem> settings,
-            RaftConfigBuildTimeConfig config, Capabilities capabilities, StayingBeansBuildItem staying,
+            RaftConfigBuildTimeConfig config, Capabilities capabilities, NonReloadableBeansBuildItem nonReloadable,
             Optional<FlagsBuildItem> flags, ConfigurationBuildItem configuration,
             CurateOutcomeBuildItem application,
             BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
         ConstraintTexts constraints = new ConstraintTexts(index.getComputingIndex());
         List<Declaration> declarations = new ArrayList<>();
         List<MappingRoot> roots = new ArrayList<>();
-        LivePoints points = new LivePoints(beans.getContext().beans().collect(), staying, index.getComputingIndex(),
+        LiveInjectionPoints points = new LiveInjectionPoints(beans.getContext().beans().collect(), nonReloadable,
+                index.getComputingIndex(),
                 config.makesLive(Live.MAPPINGS));
         for (InjectionPointInfo point : beans.getContext().getInjectionPoints()) {
             declarations.addAll(new InjectedDeclarations(point, constraints, points).all());
@@ -104,11 +105,11 @@ public final class SchemaProcessor {
     }
 
     private static List<Declaration> declarationsOf(ConfigMappingBuildItem mapping, ValidationPhaseBuildItem beans,
-            LivePoints points, ConstraintTexts constraints, IndexView index) {
+            LiveInjectionPoints points, ConstraintTexts constraints, IndexView index) {
         Class<?> type = mapping.getConfigClass();
         String prefix = mapping.getPrefix();
         List<InjectionPointInfo> injecting = beans.getContext().getInjectionPoints().stream()
-                .filter(it -> LivePoints.injects(it, type, prefix)).toList();
+                .filter(it -> LiveInjectionPoints.injects(it, type, prefix)).toList();
         List<InjectionPointInfo> livePoints = injecting.stream().filter(it -> points.isLiveMapping(it, type, prefix)).toList();
         boolean isAskedFor = livePoints.stream().anyMatch(points::isAskedFor) || LiveValueProcessor.livePoints(beans)
                 .anyMatch(it -> it.value("mapping").asBoolean() && it.value("type").asString().equals(type.getName())
@@ -117,7 +118,7 @@ public final class SchemaProcessor {
         boolean isAlsoKept = live && (livePoints.size() < injecting.size()
                 || livePoints.stream()
                         .anyMatch(it -> points.isUnwatched(it) || (points.isAskedFor(it) && points.isAlsoKept(it)))
-                || new ConfigCalls(index).looksUp(type));
+                || new ConfigCallFinder(index).looksUp(type));
         return MappedDeclarations.ofMapping(type, prefix, live, constraints).stream()
                 .map(it -> isAlsoKept ? it.with(Trait.ALSO_KEPT) : it)
                 .map(it -> live && !isAskedFor ? it.with(Trait.MADE_LIVE) : it).toList();

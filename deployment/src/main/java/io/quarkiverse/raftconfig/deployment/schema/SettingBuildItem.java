@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
@@ -41,7 +41,7 @@ public final class SettingBuildItem extends MultiBuildItem {
     /** @param sources of the configuration while the application is built */
     static List<Declaration> declarations(List<SettingBuildItem> settings, Iterable<ConfigSource> sources) {
         Set<String> deployed = ExpressionDeclarations.ofApplication(sources).stream()
-                .flatMap(it -> it.getPropertyNames().stream()).map(it -> Name.of(it).withoutProfile())
+                .flatMap(it -> it.getPropertyNames().stream()).map(it -> ParsedName.of(it).withoutProfile())
                 .collect(Collectors.toSet());
         return settings.stream().flatMap(it -> it.declarations(deployed).stream()).toList();
     }

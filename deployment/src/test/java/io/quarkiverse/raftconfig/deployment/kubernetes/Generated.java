@@ -20,7 +20,7 @@ final class Generated {
     /** @param properties those of {@code application.properties} */
     static List<HasMetadata> decorated(Map<String, String> properties, HasMetadata... items) {
         KubernetesListBuilder list = new KubernetesListBuilder().withItems(items);
-        Workload shop = new Workload("shop", new SmallRyeConfigBuilder().addDefaultInterceptors()
+        ApplicationWorkload shop = new ApplicationWorkload("shop", new SmallRyeConfigBuilder().addDefaultInterceptors()
                 .withSources(new PropertiesConfigSource(properties, "application.properties", 250)).build());
         new StatefulSetDecorator("kubernetes", shop).visit(list);
         new ReadinessDecorator(shop).visit(list);

@@ -58,7 +58,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.Startup;
@@ -86,7 +86,7 @@ class ConfigScopedTest {
     @Inject
     LiveParts parts;
     @Inject
-    PropertyUses uses;
+    PropertyUsageAnalyzer usageAnalyzer;
     @Inject
     Pair pair;
     @Inject
@@ -144,7 +144,7 @@ class ConfigScopedTest {
                 "ways.part", "dependent", "terms.carrier", "courier", "terms.fees.eu", "euro").forEach((name, value) -> {
                     write(name, value);
                     assertThat(ways.all()).as(name).contains(value);
-                    assertThat(uses.effect(name)).as(name).isEqualTo(Effect.LIVE);
+                    assertThat(usageAnalyzer.effect(name)).as(name).isEqualTo(Effect.LIVE);
                 });
         write("ways.list[1]", "second");
         assertThat(ways.all()).contains("[first, second]");

@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
@@ -49,10 +49,10 @@ final class ApplicationsLoad {
                 false, List.of());
 
         @Override
-        public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+        public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
             SortedMap<String, Finding> findings = new TreeMap<>();
             inquiry.names().forEach(name -> findings.put(name, USED));
-            return CompletableFuture.completedFuture(new Reply.Checked(List.of(), new Verdict(true, findings), null));
+            return CompletableFuture.completedFuture(new FeedResponse.Checked(List.of(), new Verdict(true, findings), null));
         }
     }
 

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.HttpPeerTransport;
 import io.quarkiverse.raftconfig.cluster.wire.PeerKeys;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
@@ -132,16 +132,17 @@ final class InProcessCluster implements AutoCloseable {
     private record Node(VertxLoop loop, RaftNode raft) {
         static Node start(NodeId id, int port, Path directory, NodeSettings settings, boolean tls) {
             var threads = new NodeThreads();
-            var store = MapDbRaftStore.open(directory.resolve(id.value()), id, () -> id, threads.lanes().files());
+            var store = MapDbRaftStore.open(directory.resolve(id.value()), id, () -> id, threads.executors().files());
             var loop = new VertxLoop();
             var security = tls ? new PeerSecurity(SecretCredentials.of(SECRET, null, id), false) : PeerSecurity.NONE;
-            var times = new WorkTimes();
+            var times = new WorkTimeMetrics();
             var transport = new HttpPeerTransport(loop,
                     WireSettings.of("127.0.0.1", port, settings.raft().heartbeatIntervalMillis(),
                             settings.raft().electionTimeoutMillis(), TimeLimits.PRODUCTION),
                     security, new PeerKeys(List.of()), times);
-            return new Node(loop, RaftNode.start(settings, new RaftNode.Ports(loop, threads.lanes(), store, transport, times),
-                    new SecureRandom()));
+            return new Node(loop,
+                    RaftNode.start(settings, new RaftNode.Ports(loop, threads.executors(), store, transport, times),
+                            new SecureRandom()));
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
@@ -306,7 +306,7 @@ public final class Load {
             String address = serveFollowers(member);
             cluster.start();
             StartUp.fill(member);
-            String token = FollowToken.of(member.setting("quarkus.raft-config.peer.secret")).text();
+            String token = SharedFollowerToken.of(member.setting("quarkus.raft-config.peer.secret")).text();
             new StartUp(DIRECTORY, JVM,
                     Map.of("quarkus.raft-config.follow", address, "quarkus.raft-config.follow-token", token), out)
                     .compare(apps);

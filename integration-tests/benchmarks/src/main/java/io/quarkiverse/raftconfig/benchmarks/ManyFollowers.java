@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.FeedSettings;
 import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
@@ -128,8 +128,8 @@ final class ManyFollowers {
                 id);
         Random random = new Random();
         FollowerNode node = new FollowerNode(id,
-                new FollowerNode.Ports(loop, new Lanes(lane, lane, lane, () -> {
-                }), transport, FollowerNode.Keeper.NONE, new WorkTimes()),
+                new FollowerNode.Ports(loop, new NodeExecutors(lane, lane, lane, () -> {
+                }), transport, FollowerNode.Keeper.NONE, new WorkTimeMetrics()),
                 serves ? SERVED_MAX : 0, null, token == null ? null : token.scope(), random);
         node.addListener(new NodeListener() {
             @Override

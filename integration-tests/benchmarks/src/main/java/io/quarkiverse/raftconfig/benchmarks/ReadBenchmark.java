@@ -25,16 +25,16 @@ import org.openjdk.jmh.annotations.Warmup;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.state.ClearStates;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateDecryptor;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
-import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
-import io.quarkiverse.raftconfig.runtime.source.Forms;
+import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
+import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
+import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -94,11 +94,11 @@ public class ReadBenchmark {
                 .addSystemSources()
                 .withSources(new PropertiesConfigSource(file, "application.properties", 250));
         ConfigState state = state();
-        ClearStates clear = new ClearStates(encrypted -> null);
-        Supplier<SeenState> seen = () -> clear.of(state.published()).seen();
+        StateDecryptor decryptor = new StateDecryptor(encrypted -> null);
+        Supplier<StateWithTrial> seen = () -> decryptor.of(state.published()).seen();
         RaftConfigSource source = new RaftConfigSource(seen, NameRules.DEFAULTS::isProtected, name -> false,
-                new Forms(name -> false, name -> false, name -> false), 270, true, Runnable::run);
-        SeenReads reads = new SeenReads();
+                new CollectionSyntax(name -> false, name -> false, name -> false), 270, true, Runnable::run);
+        ConfigReadTracker reads = new ConfigReadTracker();
         if (place.withSource) {
             builder.withSources(source).withInterceptors(reads);
         }
@@ -109,7 +109,7 @@ public class ReadBenchmark {
         var injectionPoint = new Injected(name);
         // As Quarkus makes the Supplier that it injects.
         supplier = () -> ConfigProducerUtil.getValue(injectionPoint, ConfigProvider.getConfig());
-        liveValue = new LiveValues(source, seen, config, ConfigRecipe.PLAIN, ReadBenchmark.class.getClassLoader(),
+        liveValue = new LiveValues(source, seen, config, ConfigBuilderSettings.PLAIN, ReadBenchmark.class.getClassLoader(),
                 ConfigValidator.EMPTY).property(name, Integer.class, "7");
     }
 

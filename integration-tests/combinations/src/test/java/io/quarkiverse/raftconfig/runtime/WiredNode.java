@@ -29,8 +29,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
@@ -38,13 +38,13 @@ import io.quarkiverse.raftconfig.cluster.node.ReleasedData;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.node.feed.MemberFeed;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -66,17 +66,17 @@ import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
 import io.quarkiverse.raftconfig.runtime.schema.NextStart;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
-import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
-import io.quarkiverse.raftconfig.runtime.source.Forms;
+import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
+import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
+import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.SeenReads;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
-import io.quarkiverse.raftconfig.runtime.uses.OldValues;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
-import io.quarkiverse.raftconfig.runtime.uses.Readers;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.runtime.uses.StaleValueFinder;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
 import io.quarkiverse.raftconfig.writes.DuePlans;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
@@ -99,9 +99,9 @@ public final class WiredNode {
     private static final Validator VALIDATOR = Validation.buildDefaultValidatorFactory().getValidator();
 
     private final Node node;
-    private final Loop loop;
-    private final Encryption encryption;
-    private final ShownState shown;
+    private final NodeEventLoop loop;
+    private final SecretEncryption encryption;
+    private final ApplicationStateProvider stateProvider;
     private final SmallRyeConfig config;
     private final ConfigClient client;
     private final ApiResource api;
@@ -119,51 +119,55 @@ public final class WiredNode {
             List<String> approved, @Nullable List<String> protectedNames) {
     }
 
-    public WiredNode(Node node, Loop loop, Deployment deployment) {
+    public WiredNode(Node node, NodeEventLoop loop, Deployment deployment) {
         this(node, loop, deployment, KEYS);
     }
 
-    public WiredNode(Node node, Loop loop, Deployment deployment, Keyring keys) {
+    public WiredNode(Node node, NodeEventLoop loop, Deployment deployment, Keyring keys) {
         this.node = node;
         this.loop = loop;
         Schema schema = schema(deployment.declared());
         NameRules names = new NameRules(deployment.protectedNames(), NameRules.SECRET, deployment.tried(),
                 deployment.approved(), schema.declaredNames(InternalNames::propertyOf, deployment.name()));
-        encryption = new Encryption(id(), keys, names, Map::of);
-        shown = new ShownState(node, encryption, loop::execute);
+        encryption = new SecretEncryption(id(), keys, names, Map::of);
+        stateProvider = new ApplicationStateProvider(node, encryption, loop::execute);
         List<String> profiles = List.of(deployment.name(), PROFILE);
-        Forms forms = new Forms(schema::isMap, schema::isMappedMap, schema::isSingle);
-        RaftConfigSource source = new RaftConfigSource(shown::now, names::isProtected, name -> false, forms, 270, true,
+        CollectionSyntax syntax = new CollectionSyntax(schema::isMap, schema::isMappedMap, schema::isSingle);
+        RaftConfigSource source = new RaftConfigSource(stateProvider::now, names::isProtected, name -> false, syntax, 270, true,
                 loop::execute);
-        SeenReads reads = new SeenReads();
+        ConfigReadTracker reads = new ConfigReadTracker();
         config = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile(PROFILE + "," + deployment.name())
                 .withSources(source)
                 .withInterceptors(reads).withDefaultValues(deployment.defaults()).build();
         ClassLoader application = getClass().getClassLoader();
-        DeclaredValues values = new DeclaredValues(schema, config, ConfigRecipe.PLAIN, VALIDATOR, application);
+        DeclaredValues values = new DeclaredValues(schema, config, ConfigBuilderSettings.PLAIN, VALIDATOR, application);
         Dependents dependents = new Dependents(schema, config, source, reads, List::of);
-        LiveParts parts = new LiveParts(shown::now, profiles, loop::execute,
-                new LiveValues(source, shown::now, config, ConfigRecipe.PLAIN, application, ConfigValidator.EMPTY));
-        Readers readers = new Readers(schema, reads, dependents, parts,
-                shown.now().hypothetical(), Set.of(), false);
-        PropertyUses uses = new PropertyUses(schema, reads, dependents, readers, names, profiles);
-        HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN,
+        LiveParts parts = new LiveParts(stateProvider::now, profiles, loop::execute,
+                new LiveValues(source, stateProvider::now, config, ConfigBuilderSettings.PLAIN, application,
+                        ConfigValidator.EMPTY));
+        PropertyReaderFinder readers = new PropertyReaderFinder(schema, reads, dependents, parts,
+                stateProvider.now().hypothetical(), Set.of(), false);
+        PropertyUsageAnalyzer usageAnalyzer = new PropertyUsageAnalyzer(schema, reads, dependents, readers, names, profiles);
+        HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, source, reads, ConfigBuilderSettings.PLAIN,
                 application);
-        OldValues oldValues = new OldValues(schema, dependents, readers, reads, hypothetical, shown::now);
-        uses.startHasEnded(loop::execute);
+        StaleValueFinder staleValueFinder = new StaleValueFinder(schema, dependents, readers, reads, hypothetical,
+                stateProvider::now);
+        usageAnalyzer.startHasEnded(loop::execute);
         NextStart start = new NextStart(schema, dependents, hypothetical, values, ConfigValidator.EMPTY);
-        LocalChecks checks = new LocalChecks(schema, uses, values, start, profile -> true, true);
-        Usages usages = new Usages(schema, uses, oldValues, new Shadows(config, source), names);
+        LocalChecks checks = new LocalChecks(schema, usageAnalyzer, values, start, profile -> true, true);
+        UsageReporter usageReporter = new UsageReporter(schema, usageAnalyzer, staleValueFinder,
+                new OverrideResolver(config, source), names);
         Build build = new Build(deployment.name(), schema.fingerprint(), profiles);
         client = new ConfigClient(node, new WriteValidator(WriteLimits.DEFAULTS, checks, encryption),
                 new OnLoop(loop::execute), 100);
-        api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), usages, values, build, parts,
+        api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), usageReporter, values, build, parts,
                 WatchTimes.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null), new DiskSpace(null),
                 new ExtensionVersion("test"), new TokenSettings(List.of(PROFILE), 0));
         LocalApplication local = new LocalApplication(build, node, encryption, parts,
-                inquiry -> new InquiryChecks(inquiry, checks, usages, profiles, true, true),
-                () -> Instances.of(1, node.state().revision()), new LocalApplication.Trials(uses, shown::tries, null),
+                inquiry -> new InquiryChecks(inquiry, checks, usageReporter, profiles, true, true),
+                () -> Instances.of(1, node.state().revision()),
+                new LocalApplication.Trials(usageAnalyzer, stateProvider::tries, null),
                 loop::execute, (delay, task) -> loop.schedule(delay.toMillis(), task));
         node.reportCaveats(new Caveats(new TreeMap<>(), new TreeSet<>(encryption.keyIds())));
         node.runs(new InTrials(local, schema, values, config));
@@ -236,7 +240,7 @@ public final class WiredNode {
 
     /** @param listener is called whenever {@link #config} may have changed */
     public void onChange(Runnable listener) {
-        shown.addListener(state -> listener.run());
+        stateProvider.addListener(state -> listener.run());
     }
 
     /** The values as they are stored, by name, with those of plans and proposals. */
@@ -297,12 +301,12 @@ public final class WiredNode {
         }
 
         @Override
-        public void tries(Frame.@Nullable Try tried) {
+        public void tries(FeedFrame.@Nullable Try tried) {
             localApplication.tries(tried);
         }
 
         @Override
-        public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+        public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
             return localApplication.judge(inquiry, timeoutMillis);
         }
 

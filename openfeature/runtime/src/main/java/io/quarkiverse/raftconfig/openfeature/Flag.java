@@ -10,7 +10,7 @@ import dev.openfeature.sdk.ImmutableMetadata;
 /**
  * A flag as flagd defines it. Nothing changes it after {@link FlagConverter} has made it.
  *
- * @param variants by name; the values are those of {@link Json#plain}
+ * @param variants by name; the values are those of {@link FlagJson#plain}
  * @param defaultVariant null for the default value of the caller
  */
 public record Flag(boolean enabled, Map<String, Object> variants, @Nullable String defaultVariant,

@@ -16,8 +16,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.openfeature.sdk.ImmutableMetadata;
-import io.quarkiverse.raftconfig.properties.name.Flags;
-import io.quarkiverse.raftconfig.properties.name.Typos;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
+import io.quarkiverse.raftconfig.properties.name.NameSimilarity;
 import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /** Reads {@code true}, {@code false}, a percentage, or a flag in the format of flagd. Messages never quote the text. */
@@ -40,24 +40,24 @@ public final class FlagConverter implements Converter<Flag> {
     static Flag read(String text, Consumer<InvalidValue> mistakes) {
         String value = text.strip();
         if (value.startsWith("{")) {
-            return ofFlagd(Json.read(value, mistakes).getAsJsonObject(), mistakes);
+            return ofFlagd(FlagJson.read(value, mistakes).getAsJsonObject(), mistakes);
         }
-        Boolean isOn = Flags.isOn(value);
+        Boolean isOn = FeatureFlags.isOn(value);
         if (isOn != null) {
             return onOrOff(isOn, null);
         }
-        Integer valid = Flags.share(value);
+        Integer valid = FeatureFlags.share(value);
         if (valid == null) {
             throw invalid(whyNoPercentage(value));
         }
         int share = valid;
         // The same users as with the operator fractional, without the cost of a rule.
-        return onOrOff(share == Flags.EVERYBODY, (flagKey, targetingKey, context) -> targetingKey == null ? null
-                : FlagdOperators.bucket(flagKey + targetingKey, Flags.EVERYBODY) < share ? "on" : "off");
+        return onOrOff(share == FeatureFlags.EVERYBODY, (flagKey, targetingKey, context) -> targetingKey == null ? null
+                : FlagdOperators.bucket(flagKey + targetingKey, FeatureFlags.EVERYBODY) < share ? "on" : "off");
     }
 
     private static String whyNoPercentage(String value) {
-        BigDecimal percent = Flags.percent(value);
+        BigDecimal percent = FeatureFlags.percent(value);
         if (percent == null) {
             return "expected true, false, a percentage such as 20%, or a JSON object in the format of flagd";
         }
@@ -73,27 +73,28 @@ public final class FlagConverter implements Converter<Flag> {
             mistakes.accept(invalid("it has an unknown or misspelled field; expected " + String.join(", ", FIELDS)
                     + ", and texts such as description"));
         }
-        Object state = Json.plain(json.get("state"));
+        Object state = FlagJson.plain(json.get("state"));
         boolean enabled = Objects.equals(state, "ENABLED");
         require(enabled || Objects.equals(state, "DISABLED"), "state must be ENABLED or DISABLED");
         Map<String, Object> variants = variants(object(json, "variants"));
-        Object written = Json.plain(json.get("defaultVariant"));
+        Object written = FlagJson.plain(json.get("defaultVariant"));
         Object defaultVariant = Objects.equals(written, "") && !variants.containsKey("") ? null : written;
         require(defaultVariant == null || variants.containsKey(defaultVariant), "defaultVariant is not one of the variants");
         JsonObject rule = object(json, "targeting");
         return new Flag(enabled, variants, (String) defaultVariant,
                 rule.isEmpty() ? null
-                        : new Rule(new RuleReader(variants.keySet(), object(json, "$evaluators"), mistakes).read(rule)),
+                        : new TargetingRule(
+                                new TargetingRuleReader(variants.keySet(), object(json, "$evaluators"), mistakes).read(rule)),
                 metadata(object(json, "metadata")));
     }
 
     /** flagd ignores other fields, such as {@code description}. That must not hide a misspelled rule or default. */
     private static boolean isNote(String field, JsonElement json) {
-        Object value = Json.plain(json);
+        Object value = FlagJson.plain(json);
         String name = field.toLowerCase(Locale.ROOT);
         return (value instanceof String || (value instanceof List<?> list && list.stream().allMatch(String.class::isInstance)))
                 && !name.startsWith("default") && !FIELDS.contains(name)
-                && Typos.nearest(name, FIELDS.stream(), it -> true) == null;
+                && NameSimilarity.nearest(name, FIELDS.stream(), it -> true) == null;
     }
 
     private static Map<String, Object> variants(JsonObject json) {
@@ -101,7 +102,7 @@ public final class FlagConverter implements Converter<Flag> {
         Map<String, Object> variants = new HashMap<>();
         json.asMap().forEach((name, value) -> {
             require(!value.isJsonNull(), "the value of a variant must not be null");
-            variants.put(name, Json.plain(value));
+            variants.put(name, FlagJson.plain(value));
         });
         require(Stream.of(Boolean.class, String.class, Number.class, Map.class, List.class)
                 .anyMatch(type -> variants.values().stream().allMatch(type::isInstance)),
@@ -112,7 +113,7 @@ public final class FlagConverter implements Converter<Flag> {
     private static ImmutableMetadata metadata(JsonObject json) {
         var metadata = ImmutableMetadata.builder();
         json.asMap().forEach((name, member) -> {
-            Object value = Json.plain(member);
+            Object value = FlagJson.plain(member);
             if (value instanceof String text) {
                 metadata.addString(name, text);
             } else if (value instanceof Boolean truth) {

@@ -21,7 +21,7 @@ import dev.openfeature.sdk.ProviderEventDetails;
 import dev.openfeature.sdk.Reason;
 import dev.openfeature.sdk.Value;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.name.Flags;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /** Evaluates flags from memory. Each flag is read once after it has changed, and fails alone. Thread-safe. */
@@ -91,7 +91,7 @@ public final class FlagProvider extends EventProvider {
         }
         String problem = problems.isEmpty() ? null : problems.get(0).getMessage();
         if (problem != null) {
-            RaftConfigLog.LOG.invalidFlag(Flags.PREFIX + key, problem);
+            RaftConfigLog.LOG.invalidFlag(FeatureFlags.PREFIX + key, problem);
         }
         return new Definition(text, flag, problem);
     }
@@ -132,7 +132,7 @@ public final class FlagProvider extends EventProvider {
 
     /** The client adds the default value of the caller. */
     private static <T> ProviderEvaluation<T> error(ErrorCode code, String key, @Nullable String problem) {
-        return ProviderEvaluation.<T> builder().errorCode(code).errorMessage(Flags.PREFIX + key + " " + problem).build();
+        return ProviderEvaluation.<T> builder().errorCode(code).errorMessage(FeatureFlags.PREFIX + key + " " + problem).build();
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.semver4j.Semver;
 final class FlagdOperators {
 
     /** The seed of a {@code fractional} that has none: the keys of the flag and of the user. */
-    static final Expression DEFAULT_SEED = data -> data instanceof Map<?, ?> variables
+    static final JsonLogicExpression DEFAULT_SEED = data -> data instanceof Map<?, ?> variables
             && variables.get("$flagd") instanceof Map<?, ?> flagd
             && variables.get("targetingKey") instanceof String targetingKey
                     ? flagd.get("flagKey") + targetingKey
@@ -67,14 +67,14 @@ final class FlagdOperators {
             return null;
         }
         Semver left = version(arguments.get(0));
-        BiPredicate<Semver, Semver> comparison = COMPARISONS.get(JavaScript.text(arguments.get(1)));
+        BiPredicate<Semver, Semver> comparison = COMPARISONS.get(JavaScriptCoercion.text(arguments.get(1)));
         Semver right = version(arguments.get(2));
         return (left == null || comparison == null || right == null) ? null : comparison.test(left, right);
     }
 
     /** Also reads {@code v1.2} and numbers; null for other values that are not a semantic version. */
     static @Nullable Semver version(@Nullable Object value) {
-        String text = value instanceof List ? "" : JavaScript.text(value);
+        String text = value instanceof List ? "" : JavaScriptCoercion.text(value);
         String version = text.startsWith("v") || text.startsWith("V") ? text.substring(1) : text;
         if (PARTIAL_VERSION.matcher(version).matches()) {
             version += version.contains(".") ? ".0" : ".0.0";

@@ -169,7 +169,7 @@ class FlagdSuiteTest {
         return switch (type) {
             case "String" -> new Value(text);
             case "Float" -> new Value(Double.valueOf(text));
-            default -> Value.objectToValue(Json.plain(json(text)));
+            default -> Value.objectToValue(FlagJson.plain(json(text)));
         };
     }
 
@@ -182,7 +182,7 @@ class FlagdSuiteTest {
     }
 
     private static JsonElement json(String text) {
-        return Json.read(text, mistake -> {
+        return FlagJson.read(text, mistake -> {
             throw mistake;
         });
     }

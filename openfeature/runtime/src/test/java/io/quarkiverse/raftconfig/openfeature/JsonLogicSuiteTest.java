@@ -29,7 +29,8 @@ class JsonLogicSuiteTest {
 
     private static final int RULES = 100_000;
     private static final Set<String> OF_FLAGD = Set.of("fractional", "sem_ver", "starts_with", "ends_with");
-    private static final List<String> OPERATORS = Operators.ALL.keySet().stream().filter(it -> !OF_FLAGD.contains(it)).sorted()
+    private static final List<String> OPERATORS = JsonLogicOperators.ALL.keySet().stream().filter(it -> !OF_FLAGD.contains(it))
+            .sorted()
             .toList();
     private static final List<String> PATHS = List.of("a", "b", "c", "d", "a.0", "a.length", "b.a", "b.a.1", "", "current",
             "accumulator");
@@ -82,7 +83,7 @@ class JsonLogicSuiteTest {
         for (int i = 0; i < RULES; i++) {
             JsonArray given = JsonParser.parseString(cases.get(i)).getAsJsonArray();
             Object answer = JsonLogicTest.answer(given.get(0), given.get(1));
-            if (!isSame(answer, Json.plain(JsonParser.parseString(expected.get(i))))) {
+            if (!isSame(answer, FlagJson.plain(JsonParser.parseString(expected.get(i))))) {
                 different.add(given + " gives " + answer + ", not " + expected.get(i));
             }
         }
@@ -107,7 +108,7 @@ class JsonLogicSuiteTest {
     /** With a number of arguments that a write accepts. */
     private String operation(int depth) {
         String name = oneOf(OPERATORS);
-        Operators.Operator operator = Objects.requireNonNull(Operators.ALL.get(name));
+        JsonLogicOperators.Operator operator = Objects.requireNonNull(JsonLogicOperators.ALL.get(name));
         int count = random.nextInt(operator.argumentsMin(), Math.min(4, operator.argumentsMax()) + 1);
         List<String> arguments = IntStream.range(0, count).mapToObj(i -> {
             if (name.equals("missing_some") && i == 1) {

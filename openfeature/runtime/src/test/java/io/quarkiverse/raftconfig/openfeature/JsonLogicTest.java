@@ -50,12 +50,12 @@ class JsonLogicTest {
 
     /** As a stored flag, which is evaluated in spite of mistakes. */
     static @Nullable Object answer(JsonElement rule, JsonElement data) {
-        return new RuleReader(Set.of(), new JsonObject(), mistake -> {
+        return new TargetingRuleReader(Set.of(), new JsonObject(), mistake -> {
         }).read(rule).evaluate(value(data));
     }
 
     static @Nullable Object value(JsonElement json) {
-        return withDoubles(Json.plain(json));
+        return withDoubles(FlagJson.plain(json));
     }
 
     private static @Nullable Object withDoubles(@Nullable Object value) {

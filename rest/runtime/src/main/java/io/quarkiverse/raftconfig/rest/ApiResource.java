@@ -59,8 +59,8 @@ import io.quarkiverse.raftconfig.rest.spring.SpringReads.Address;
 import io.quarkiverse.raftconfig.rest.stream.WatchReads;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
@@ -95,11 +95,12 @@ public class ApiResource {
     private final Members members;
     private final ClusterOperations operations;
 
-    public ApiResource(Node node, ConfigClient client, Responses responses, Usages usages, DeclaredValues values, Build build,
+    public ApiResource(Node node, ConfigClient client, Responses responses, UsageReporter usageReporter, DeclaredValues values,
+            Build build,
             LiveParts parts, WatchTimes times, ConsoleSettings settings, DiskSpace disk, ExtensionVersion version,
             TokenSettings tokenSettings) {
-        Shadows shadows = usages.shadows();
-        WriteResponses writeResponses = new WriteResponses(node, client, usages, build);
+        OverrideResolver overrideResolver = usageReporter.overrideResolver();
+        WriteResponses writeResponses = new WriteResponses(node, client, usageReporter, build);
         this.limits = node.limits();
         this.responder = new Responder(responses);
         this.reads = new PropertyReads(client);
@@ -109,18 +110,19 @@ public class ApiResource {
         this.retirements = new Retirements(node, client, writeResponses, tokenSettings);
         this.proposals = new Proposals(responses, writeResponses, client, node, retirements::requireStopped);
         this.history = new HistoryReads(responses, client, node);
-        this.files = new PropertyFiles(responses, writeResponses, client, shadows, usages.uses(),
+        this.files = new PropertyFiles(responses, writeResponses, client, overrideResolver, usageReporter.usageAnalyzer(),
                 () -> node instanceof MemberNode member ? member.applications().builds() : List.of(build));
         this.watches = new WatchReads(responses, client, times);
-        this.spring = new SpringReads(responses, client, shadows);
-        this.status = new StatusReads(node, usages.schema(), usages.oldValues(), parts, client, version, disk, settings);
+        this.spring = new SpringReads(responses, client, overrideResolver);
+        this.status = new StatusReads(node, usageReporter.schema(), usageReporter.staleValueFinder(), parts, client, version,
+                disk, settings);
         this.callers = new CallerReads();
-        this.schema = new SchemaReads(usages, values);
+        this.schema = new SchemaReads(usageReporter, values);
         this.applicationList = new ApplicationList(node);
-        this.applications = new ApplicationReads(node, usages.names());
+        this.applications = new ApplicationReads(node, usageReporter.names());
         this.tokens = new ApplicationTokens(node, client, tokenSettings);
-        this.effective = new EffectiveReads(node, client, usages, parts,
-                new OtherValues(usages, client, settings));
+        this.effective = new EffectiveReads(node, client, usageReporter, parts,
+                new OtherValues(usageReporter, client, settings));
         this.backups = new Backups(responses, client, writeResponses);
         this.members = new Members(node);
         this.operations = new ClusterOperations(node, client);

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.rest;
 
-import io.quarkiverse.raftconfig.rest.generation.HttpInsides;
+import io.quarkiverse.raftconfig.rest.compat.HttpInternals;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -34,7 +34,7 @@ final class RequestBody {
     void read() {
         HttpServerRequest request = context.request();
         if ("100-continue".equalsIgnoreCase(request.getHeader("Expect"))) {
-            HttpInsides.writeContinue(request.response());
+            HttpInternals.writeContinue(request.response());
             // Otherwise Quarkus REST would send it again.
             request.headers().remove("Expect");
         }
@@ -59,7 +59,7 @@ final class RequestBody {
     private void continueRequest() {
         if (!ended) {
             ended = true;
-            HttpInsides.setBody(context, read);
+            HttpInternals.setBody(context, read);
             context.next();
         }
     }

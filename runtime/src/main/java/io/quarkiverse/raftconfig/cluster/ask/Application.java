@@ -9,17 +9,18 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 
 /** The application on this node, as other nodes ask it. {@code runtime.answer.LocalApplication} implements it. */
 public interface Application {
     /** The answer if no instance of the build could check the values in time. */
-    Reply NOT_CHECKED = new Reply.Failed(Reply.QuestionFailure.UNAVAILABLE, "the application can't check values now");
+    FeedResponse NOT_CHECKED = new FeedResponse.Failed(FeedResponse.FailureCause.UNAVAILABLE,
+            "the application can't check values now");
 
     Build build();
 
@@ -28,7 +29,7 @@ public interface Application {
      *
      * @param timeoutMillis how long the node that asks will wait
      */
-    CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis);
+    CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis);
 
     /** Whether this instance needs a restart, and which of its beans have failed. Must not block. */
     default CompletionStage<Instances> condition() {
@@ -45,7 +46,7 @@ public interface Application {
      *
      * @param values null to use stored values again
      */
-    default void tries(Frame.@Nullable Try values) {
+    default void tries(FeedFrame.@Nullable Try values) {
     }
 
     /**
@@ -67,12 +68,12 @@ public interface Application {
     }
 
     /** Answers another node. Never fails. */
-    default CompletionStage<Reply> answer(Question.Check question, long timeoutMillis) {
+    default CompletionStage<FeedResponse> answer(FeedRequest.Check question, long timeoutMillis) {
         // Any exception, also one from decoding the values, becomes NOT_CHECKED.
         return CompletableFuture.completedFuture(question)
                 .thenCompose(check -> check.inquiry() != null ? judge(check.inquiry(), timeoutMillis)
                         : judge(Inquiry.ofValues(check.values()), timeoutMillis)
-                                .thenApply(it -> new Reply.Checked(it.problems())))
+                                .thenApply(it -> new FeedResponse.Checked(it.problems())))
                 .handle((checked, failure) -> failure == null ? checked : NOT_CHECKED);
     }
 }

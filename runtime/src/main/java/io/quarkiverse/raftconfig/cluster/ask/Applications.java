@@ -26,12 +26,12 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.FrameCodec;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrameCodec;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -53,14 +53,14 @@ public final class Applications {
     private static final int SENT_BYTES_MAX = 32 << 20;
 
     /** Stands for the builds of a member until it announces them. An announcement always has the member's own build. */
-    private static final Frame.Builds NOT_ANNOUNCED = new Frame.Builds(List.of(Build.UNKNOWN));
+    private static final FeedFrame.Builds NOT_ANNOUNCED = new FeedFrame.Builds(List.of(Build.UNKNOWN));
     /** How often a write looks whether the application that it waits for has connected. */
     private static final long POLL_MILLIS = 50;
 
     private final OtherMembers others;
     private final OtherMembers checkers;
     private final Supplier<Followers> followers;
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private final long ownerMillis;
     private final ExpectedApplications expected;
     private volatile @Nullable Application own;
@@ -68,7 +68,7 @@ public final class Applications {
     /** Of all builds on all nodes. */
     private volatile SortedMap<Build, Caveats> caveats = Collections.emptySortedMap();
     /** What the connected members have announced. */
-    private final ConcurrentMap<NodeId, Frame.Builds> ofMembers = new ConcurrentSkipListMap<>();
+    private final ConcurrentMap<NodeId, FeedFrame.Builds> ofMembers = new ConcurrentSkipListMap<>();
     private final Map<Build, Long> silentUntilMillis = new ConcurrentHashMap<>();
     private final RejectionLimits rejections = new RejectionLimits();
 
@@ -76,7 +76,7 @@ public final class Applications {
      * @param checkers the same members, with a limit of their own: one write may ask them about a thousand builds
      * @param ownerMillis how long a write waits for the application whose own names it has
      */
-    public Applications(OtherMembers others, OtherMembers checkers, Supplier<Followers> followers, Loop loop,
+    public Applications(OtherMembers others, OtherMembers checkers, Supplier<Followers> followers, NodeEventLoop loop,
             long ownerMillis) {
         this.others = others;
         this.checkers = checkers;
@@ -118,8 +118,8 @@ public final class Applications {
         announce();
     }
 
-    public void announced(NodeId member, Frame.Builds builds) {
-        Frame.Builds before = ofMembers.put(member, builds);
+    public void announced(NodeId member, FeedFrame.Builds builds) {
+        FeedFrame.Builds before = ofMembers.put(member, builds);
         sumCaveats();
         if (before == null || before.equals(NOT_ANNOUNCED)) {
             // It may have missed what this member has announced.
@@ -133,11 +133,12 @@ public final class Applications {
     }
 
     private synchronized void sumCaveats() {
-        caveats = Caveats.sum(Stream.concat(Stream.of(announcement()), ofMembers.values().stream()).map(Frame.Builds::caveats));
+        caveats = Caveats
+                .sum(Stream.concat(Stream.of(announcement()), ofMembers.values().stream()).map(FeedFrame.Builds::caveats));
     }
 
-    private Frame.Builds announcement() {
-        return Frame.Builds.of(ownBuild(), own == null ? null : ownCaveats, followers.get().builds(),
+    private FeedFrame.Builds announcement() {
+        return FeedFrame.Builds.of(ownBuild(), own == null ? null : ownCaveats, followers.get().builds(),
                 followers.get().caveats());
     }
 
@@ -148,12 +149,12 @@ public final class Applications {
 
     private void announce(Predicate<NodeId> members) {
         if (own != null && !ofMembers.isEmpty()) {
-            var unused = others.ask(members, FrameCodec.encode(announcement()), loop.limits().announceMillis());
+            var unused = others.ask(members, FeedFrameCodec.encode(announcement()), loop.limits().announceMillis());
         }
     }
 
     /** For another member: asks only this application, and those that follow this member. */
-    public CompletionStage<Reply> answer(Question.Check question, long timeoutMillis) {
+    public CompletionStage<FeedResponse> answer(FeedRequest.Check question, long timeoutMillis) {
         return answer(own, followers.get(), question, timeoutMillis);
     }
 
@@ -163,7 +164,7 @@ public final class Applications {
      *
      * @param own null while it starts
      */
-    public static CompletionStage<Reply> answer(@Nullable Application own, Followers below, Question.Check question,
+    public static CompletionStage<FeedResponse> answer(@Nullable Application own, Followers below, FeedRequest.Check question,
             long timeoutMillis) {
         return own != null && own.build().equals(question.build()) ? own.answer(question, timeoutMillis)
                 : below.ask(question, timeoutMillis);
@@ -196,11 +197,11 @@ public final class Applications {
         return ready.thenCompose(round -> {
             long now = loop.nowMillis();
             long othersMillis = Math.min(loop.limits().checkMillis(), Math.max(1, (beganMillis + timeoutMillis - now) / 2));
-            SortedMap<Build, CompletableFuture<Reply>> replies = ask(round, othersMillis,
+            SortedMap<Build, CompletableFuture<FeedResponse>> responses = ask(round, othersMillis,
                     Math.max(othersMillis, ownerAtMillis - now));
-            return CompletableFuture.allOf(replies.values().toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
+            return CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
                 Verdicts verdicts = round.result(
-                        build -> replies.containsKey(build) ? replies.get(build).join() : Application.NOT_CHECKED,
+                        build -> responses.containsKey(build) ? responses.get(build).join() : Application.NOT_CHECKED,
                         rejecting -> isDryRun || rejections.tryReject(loop.nowMillis(), rejecting));
                 return reportsAbsent ? verdicts.alsoUnchecked(absent(round, now)) : verdicts;
             });
@@ -241,7 +242,7 @@ public final class Applications {
 
     private CheckRound round(Inquiry asked, Build here, boolean isForFollower) {
         // A store has hundreds of builds, and most writes concern those of one application.
-        List<@Nullable String> profiles = asked.names().map(name -> Name.of(name).profile()).distinct().toList();
+        List<@Nullable String> profiles = asked.names().map(name -> ParsedName.of(name).profile()).distinct().toList();
         SortedSet<Build> builds = announced().filter(build -> profiles.stream().anyMatch(build::mayRead))
                 .collect(Collectors.toCollection(TreeSet::new));
         if (isForFollower || !here.equals(Build.UNKNOWN)) {
@@ -250,8 +251,8 @@ public final class Applications {
         return new CheckRound(asked, builds, here, isForFollower);
     }
 
-    private SortedMap<Build, CompletableFuture<Reply>> ask(CheckRound round, long othersMillis, long ownersMillis) {
-        SortedMap<Build, CompletableFuture<Reply>> replies = new TreeMap<>();
+    private SortedMap<Build, CompletableFuture<FeedResponse>> ask(CheckRound round, long othersMillis, long ownersMillis) {
+        SortedMap<Build, CompletableFuture<FeedResponse>> responses = new TreeMap<>();
         long askedMillis = loop.nowMillis();
         long leftBytes = SENT_BYTES_MAX;
         for (Map.Entry<Build, CheckRound.Part> entry : round.parts()) {
@@ -262,16 +263,16 @@ public final class Applications {
             boolean mayAnswer = !build.isUnknown() && (!isSilent(build) || isOwner);
             if (mayAnswer && part.values().length() <= VALUES_BYTES_MAX && part.bytes() <= leftBytes) {
                 leftBytes -= part.bytes();
-                replies.put(build, ask(new Question.Check(build, part.values(), part.inquiry()), timeoutMillis)
-                        .whenComplete((reply, failure) -> noteSilence(build, reply, askedMillis)));
+                responses.put(build, ask(new FeedRequest.Check(build, part.values(), part.inquiry()), timeoutMillis)
+                        .whenComplete((response, failure) -> noteSilence(build, response, askedMillis)));
             }
         }
-        return replies;
+        return responses;
     }
 
-    private void noteSilence(Build build, Reply reply, long askedMillis) {
+    private void noteSilence(Build build, FeedResponse response, long askedMillis) {
         long now = loop.nowMillis();
-        if (reply instanceof Reply.Checked) {
+        if (response instanceof FeedResponse.Checked) {
             silentUntilMillis.remove(build);
         } else if (now - askedMillis >= loop.limits().checkMillis() / 2) {
             silentUntilMillis.values().removeIf(until -> until < now);
@@ -287,20 +288,22 @@ public final class Applications {
     }
 
     /** The instance on this member, and those that follow it. Never fails. */
-    public CompletionStage<Frame.Census> census() {
+    public CompletionStage<FeedFrame.Census> census() {
         Application here = own;
-        Frame.Census unknown = Frame.Census.of(Build.UNKNOWN, Instances.of(1, 0));
-        CompletionStage<Frame.Census> ofThis = here == null ? CompletableFuture.completedFuture(unknown)
-                : here.condition().handle((found, failure) -> failure == null ? Frame.Census.of(here.build(), found) : unknown);
+        FeedFrame.Census unknown = FeedFrame.Census.of(Build.UNKNOWN, Instances.of(1, 0));
+        CompletionStage<FeedFrame.Census> ofThis = here == null ? CompletableFuture.completedFuture(unknown)
+                : here.condition()
+                        .handle((found, failure) -> failure == null ? FeedFrame.Census.of(here.build(), found) : unknown);
         return ofThis.thenCombine(followers.get().instances(),
-                (one, below) -> Frame.Census.sum(Stream.of(one.map(it -> it.using(Instances.PEER)), below)));
+                (one, below) -> FeedFrame.Census.sum(Stream.of(one.map(it -> it.using(Instances.PEER)), below)));
     }
 
     /** The {@link #census} of another member; empty if it has an earlier version, or does not answer. Never fails. */
-    public CompletionStage<Frame.Census> censusOf(NodeId member, long timeoutMillis) {
-        return others.ask(member::equals, FrameCodec.encode(Frame.Census.EMPTY), timeoutMillis)
+    public CompletionStage<FeedFrame.Census> censusOf(NodeId member, long timeoutMillis) {
+        return others.ask(member::equals, FeedFrameCodec.encode(FeedFrame.Census.EMPTY), timeoutMillis)
                 .handle((answers, failure) -> failure == null && !answers.isEmpty()
-                        && FrameCodec.decode(answers.get(0)) instanceof Frame.Census census ? census : Frame.Census.EMPTY);
+                        && FeedFrameCodec.decode(answers.get(0)) instanceof FeedFrame.Census census ? census
+                                : FeedFrame.Census.EMPTY);
     }
 
     private Build ownBuild() {
@@ -324,7 +327,7 @@ public final class Applications {
     }
 
     /** Asks one instance of a build, wherever it runs. Never fails. */
-    public CompletableFuture<Reply> ask(Question.Check question, long timeoutMillis) {
+    public CompletableFuture<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
         Build build = question.build();
         Application current = own;
         boolean isHere = (current != null && current.build().equals(build)) || followers.get().builds().contains(build);
@@ -332,16 +335,16 @@ public final class Applications {
                 : ofMembers.entrySet().stream().filter(it -> it.getValue().builds().contains(build)).map(Map.Entry::getKey)
                         .findFirst()
                         .orElse(null);
-        CompletionStage<Reply> reply = member == null ? answer(question, timeoutMillis)
+        CompletionStage<FeedResponse> response = member == null ? answer(question, timeoutMillis)
                 : checkers.ask(member::equals, question, timeoutMillis)
-                        .thenApply(replies -> replies.isEmpty() ? Application.NOT_CHECKED : replies.get(0));
-        return orNotChecked(reply, timeoutMillis);
+                        .thenApply(responses -> responses.isEmpty() ? Application.NOT_CHECKED : responses.get(0));
+        return orNotChecked(response, timeoutMillis);
     }
 
-    private CompletableFuture<Reply> orNotChecked(CompletionStage<Reply> reply, long timeoutMillis) {
-        CompletableFuture<Reply> inTime = reply.toCompletableFuture().copy();
-        Loop.unlessStopped(() -> {
-            Loop.Timer timer = loop.schedule(timeoutMillis, () -> inTime.complete(Application.NOT_CHECKED));
+    private CompletableFuture<FeedResponse> orNotChecked(CompletionStage<FeedResponse> response, long timeoutMillis) {
+        CompletableFuture<FeedResponse> inTime = response.toCompletableFuture().copy();
+        NodeEventLoop.unlessStopped(() -> {
+            NodeEventLoop.Timer timer = loop.schedule(timeoutMillis, () -> inTime.complete(Application.NOT_CHECKED));
             var unused = inTime.whenComplete((answer, failure) -> timer.cancel());
         });
         return inTime;

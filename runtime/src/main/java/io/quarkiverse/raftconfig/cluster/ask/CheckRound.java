@@ -22,8 +22,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
@@ -62,7 +62,7 @@ final class CheckRound {
         this.builds = builds;
         this.own = own;
         this.isForFollower = isForFollower;
-        inquiry.names().flatMap(name -> Stream.ofNullable(Name.of(name).profile())).distinct()
+        inquiry.names().flatMap(name -> Stream.ofNullable(ParsedName.of(name).profile())).distinct()
                 .forEach(profile -> applicationsByProfile.put(profile,
                         builds.stream().filter(build -> build.has(profile)).map(Build::application)
                                 .collect(Collectors.toSet())));
@@ -105,7 +105,7 @@ final class CheckRound {
 
     /** Whether the write has a name that any application may read. */
     boolean hasSharedNames() {
-        return inquiry.names().map(name -> Name.of(name).profile())
+        return inquiry.names().map(name -> ParsedName.of(name).profile())
                 .anyMatch(profile -> profile == null || !PropertyName.canNameApplication(profile));
     }
 
@@ -118,10 +118,10 @@ final class CheckRound {
     }
 
     /**
-     * @param replies of each build in {@link #parts}
+     * @param responses of each build in {@link #parts}
      * @param mayReject whether one of these applications may reject a write of names that it does not own
      */
-    Verdicts result(Function<Build, Reply> replies, Predicate<Collection<String>> mayReject) {
+    Verdicts result(Function<Build, FeedResponse> responses, Predicate<Collection<String>> mayReject) {
         Set<Violation> violations = new LinkedHashSet<>();
         SortedSet<String> rejecting = new TreeSet<>();
         SortedSet<String> unchecked = new TreeSet<>();
@@ -131,7 +131,7 @@ final class CheckRound {
         for (Build build : parts.keySet()) {
             String application = PropertyName.printable(build.application());
             verdicts.put(build, Verdict.NONE);
-            if (!(replies.apply(build) instanceof Reply.Checked checked)) {
+            if (!(responses.apply(build) instanceof FeedResponse.Checked checked)) {
                 unchecked.add(application);
             } else if (checked.problems().isEmpty()) {
                 verdicts.put(build, isForFollower ? checked.verdict().withoutDetails() : checked.verdict());
@@ -152,7 +152,7 @@ final class CheckRound {
         return new Verdicts(List.copyOf(violations), List.copyOf(unchecked), List.copyOf(partlyChecked), verdicts);
     }
 
-    private Violation violation(Build build, Reply.Problem problem) {
+    private Violation violation(Build build, FeedResponse.Problem problem) {
         boolean hasOtherBuilds = builds.stream()
                 .anyMatch(it -> it.application().equals(build.application()) && !it.equals(build));
         String reason = problem.reason().substring(0, Math.min(problem.reason().length(), REASON_LENGTH_MAX));

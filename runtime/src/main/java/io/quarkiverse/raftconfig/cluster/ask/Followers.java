@@ -13,24 +13,24 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.follow.FollowerCensus;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
-import io.quarkiverse.raftconfig.cluster.trial.Participant;
+import io.quarkiverse.raftconfig.cluster.trial.TrialParticipant;
 
 /**
  * The nodes that follow this one, directly or through others. {@link #total}, {@link #builds}, {@link #outdated} and
  * {@link #instances} show its {@link FollowerCensus}. {@code cluster.node.feed.FeedServer} implements it. Thread-safe.
  */
-public interface Followers extends Participant.Below {
+public interface Followers extends TrialParticipant.Below {
     Followers NONE = new Followers() {
     };
 
     /** How many follow this node, directly or through others, and the lowest revision among them. */
-    default Frame.Report total() {
-        return Frame.Report.NONE;
+    default FeedFrame.Report total() {
+        return FeedFrame.Report.NONE;
     }
 
     /** Those of them that use older values until they restart. Followers with an earlier version don't report that. */
@@ -39,8 +39,8 @@ public interface Followers extends Participant.Below {
     }
 
     /** Completes when all that are connected now use {@code revision} or have failed to, or at the timeout. Never fails. */
-    default CompletionStage<Reply.Awaited> await(long revision, long timeoutMillis) {
-        return CompletableFuture.completedFuture(Reply.Awaited.NOBODY);
+    default CompletionStage<FeedResponse.Awaited> await(long revision, long timeoutMillis) {
+        return CompletableFuture.completedFuture(FeedResponse.Awaited.NOBODY);
     }
 
     /** The builds of applications that follow this node, directly or through others. */
@@ -54,12 +54,12 @@ public interface Followers extends Participant.Below {
     }
 
     /** The instances that follow this node, directly or through others. Never fails. */
-    default CompletionStage<Frame.Census> instances() {
-        return CompletableFuture.completedFuture(Frame.Census.EMPTY);
+    default CompletionStage<FeedFrame.Census> instances() {
+        return CompletableFuture.completedFuture(FeedFrame.Census.EMPTY);
     }
 
     /** Asks one instance of a build in {@link #builds}. Never fails. */
-    default CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
+    default CompletionStage<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
         return CompletableFuture.completedFuture(Application.NOT_CHECKED);
     }
 
@@ -75,7 +75,7 @@ public interface Followers extends Participant.Below {
     }
 
     @Override
-    default void send(long link, Frame.Try frame, Consumer<Frame.Tried> answer) {
+    default void send(long link, FeedFrame.Try frame, Consumer<FeedFrame.Tried> answer) {
     }
 
     /** @param listener called now, and when {@link #builds} or {@link #caveats} have changed. Replaces the last one */

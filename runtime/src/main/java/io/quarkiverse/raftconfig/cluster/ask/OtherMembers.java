@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.FrameCodec;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrameCodec;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -18,10 +18,10 @@ public interface OtherMembers {
     /** @return the answers that arrived in time; fails if this node can't ask */
     CompletionStage<List<Bytes>> ask(Predicate<NodeId> members, Bytes message, long timeoutMillis);
 
-    default CompletionStage<List<Reply>> ask(Predicate<NodeId> members, Question question, long timeoutMillis) {
-        return ask(members, FrameCodec.encode(new Frame.Ask(0, timeoutMillis, question)), timeoutMillis)
+    default CompletionStage<List<FeedResponse>> ask(Predicate<NodeId> members, FeedRequest request, long timeoutMillis) {
+        return ask(members, FeedFrameCodec.encode(new FeedFrame.Ask(0, timeoutMillis, request)), timeoutMillis)
                 .handle((answers, failure) -> failure != null ? List.of()
-                        : answers.stream().map(FrameCodec::decode).filter(Frame.Answer.class::isInstance)
-                                .map(it -> ((Frame.Answer) it).reply()).toList());
+                        : answers.stream().map(FeedFrameCodec::decode).filter(FeedFrame.Answer.class::isInstance)
+                                .map(it -> ((FeedFrame.Answer) it).response()).toList());
     }
 }

@@ -47,7 +47,7 @@ record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock
 
     /**
      * Opens an existing directory for reading. No file is opened for writing, and a lock is shared with other readers. The
-     * caller must prevent changes: see {@link HeldDisk}.
+     * caller must prevent changes: see {@link CloseGuardedDisk}.
      *
      * @throws IllegalStateException as {@link #open}
      */

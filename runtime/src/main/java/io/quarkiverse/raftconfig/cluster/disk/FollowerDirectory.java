@@ -43,7 +43,7 @@ public final class FollowerDirectory implements AutoCloseable {
     /**
      * @param scope the scope of the follower's token, as text; empty if the state has all properties
      * @param formerClusters which it has left
-     * @param state a whole step of {@code StepWriter}
+     * @param state a whole step of {@code DeltaEncoder}
      * @param confirmedAtMillis when a member last confirmed that state, since 1970
      */
     public record Kept(String scope, ClusterId cluster, List<ClusterId> formerClusters, Bytes state, long confirmedAtMillis) {

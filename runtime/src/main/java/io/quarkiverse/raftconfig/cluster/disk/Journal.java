@@ -23,13 +23,13 @@ import io.quarkiverse.raftconfig.cluster.disk.Disk.DiskFile;
  */
 final class Journal implements Closeable {
     /** Large enough to make new images rare, small enough to create the files quickly at the first start. */
-    static final int SECTORS = (8 << 20) / Sector.BYTES;
+    static final int SECTORS = (8 << 20) / JournalSector.BYTES;
 
     private static final int BUFFER_SECTORS = 256;
 
     private final List<DiskFile> files;
     private final int sectors;
-    private final byte[] buffer = new byte[BUFFER_SECTORS * Sector.BYTES];
+    private final byte[] buffer = new byte[BUFFER_SECTORS * JournalSector.BYTES];
     private long epoch;
     private long sequence;
     private int position;
@@ -65,10 +65,10 @@ final class Journal implements Closeable {
 
     /** Overwrites sectors with zeros. */
     static void clear(DiskFile file, int from, int to) throws IOException {
-        byte[] zeros = new byte[BUFFER_SECTORS * Sector.BYTES];
+        byte[] zeros = new byte[BUFFER_SECTORS * JournalSector.BYTES];
         for (int at = from; at < to; at += BUFFER_SECTORS) {
-            int length = Math.min(zeros.length, (to - at) * Sector.BYTES);
-            file.write((long) at * Sector.BYTES, ByteBuffer.wrap(zeros, 0, length));
+            int length = Math.min(zeros.length, (to - at) * JournalSector.BYTES);
+            file.write((long) at * JournalSector.BYTES, ByteBuffer.wrap(zeros, 0, length));
         }
     }
 
@@ -94,12 +94,12 @@ final class Journal implements Closeable {
 
     /** Whether a payload of that size fits after the last frame. */
     boolean hasRoomFor(int payloadBytes) {
-        return Sector.count(payloadBytes) <= sectors - position;
+        return JournalSector.count(payloadBytes) <= sectors - position;
     }
 
     /** Whether a payload of that size fits into an empty file. */
     boolean canHold(int payloadBytes) {
-        return Sector.count(payloadBytes) <= sectors;
+        return JournalSector.count(payloadBytes) <= sectors;
     }
 
     /** Continues in the other file, whose frames must all be in an image. */
@@ -120,13 +120,13 @@ final class Journal implements Closeable {
      */
     void append(byte[] payload, int payloadBytes) throws IOException {
         DiskFile file = files.get((int) (epoch % 2));
-        int count = Sector.count(payloadBytes);
+        int count = JournalSector.count(payloadBytes);
         for (int first = 0; first < count; first += BUFFER_SECTORS) {
             int some = Math.min(BUFFER_SECTORS, count - first);
             for (int i = 0; i < some; i++) {
-                Sector.write(epoch, sequence + 1, first + i, payload, payloadBytes, buffer, i * Sector.BYTES);
+                JournalSector.write(epoch, sequence + 1, first + i, payload, payloadBytes, buffer, i * JournalSector.BYTES);
             }
-            file.write((long) (position + first) * Sector.BYTES, ByteBuffer.wrap(buffer, 0, some * Sector.BYTES));
+            file.write((long) (position + first) * JournalSector.BYTES, ByteBuffer.wrap(buffer, 0, some * JournalSector.BYTES));
         }
         file.force();
         sequence++;

@@ -26,11 +26,11 @@ final class JournalFrame {
         int from = dirty.nextSetBit(0);
         while (from >= 0) {
             // A range stays within its slice.
-            int blocksPerSlice = Image.SLICE_BYTES >> BLOCK_SHIFT;
+            int blocksPerSlice = VolumeImage.SLICE_BYTES >> BLOCK_SHIFT;
             int to = Math.min(dirty.nextClearBit(from), (from / blocksPerSlice + 1) * blocksPerSlice);
             long offset = (long) from << BLOCK_SHIFT;
-            payload.i64(offset).bytes(Bytes.copyOf(slices[(int) (offset / Image.SLICE_BYTES)],
-                    (int) (offset % Image.SLICE_BYTES), (to - from) << BLOCK_SHIFT));
+            payload.i64(offset).bytes(Bytes.copyOf(slices[(int) (offset / VolumeImage.SLICE_BYTES)],
+                    (int) (offset % VolumeImage.SLICE_BYTES), (to - from) << BLOCK_SHIFT));
             ranges++;
             from = dirty.nextSetBit(to);
         }
@@ -49,7 +49,7 @@ final class JournalFrame {
         if (in.getInt(length - 4) != Checksum.of(payload, 0, length - 4)) {
             return false;
         }
-        volume.ensureAvailable((long) in.getInt() * Image.SLICE_BYTES);
+        volume.ensureAvailable((long) in.getInt() * VolumeImage.SLICE_BYTES);
         int ranges = in.getInt();
         for (int i = 0; i < ranges; i++) {
             long offset = in.getLong();

@@ -30,7 +30,7 @@ final class JournalScan {
     private final String name;
     private final DiskFile file;
     private final int sectors;
-    private final @Nullable Sector[] parsed;
+    private final @Nullable JournalSector[] parsed;
     /** The bytes of the sectors of this epoch, by position. Most of a file is usually empty or older, and is not kept. */
     private final Map<Integer, byte[]> contents = new HashMap<>();
     private final BitSet zeros = new BitSet();
@@ -44,15 +44,15 @@ final class JournalScan {
         this.name = Journal.file(epoch);
         this.file = file;
         this.sectors = sectors;
-        this.parsed = new Sector[sectors];
+        this.parsed = new JournalSector[sectors];
     }
 
     /** @param files both journals */
     static JournalScan read(Disk disk, long epoch, List<DiskFile> files, int sectors) throws IOException {
         DiskFile file = files.get((int) (epoch % 2));
-        long size = (long) sectors * Sector.BYTES;
+        long size = (long) sectors * JournalSector.BYTES;
         if (file.size() != size) {
-            throw Damage.inFile(disk, Journal.file(epoch), "it has " + file.size() + " bytes instead of " + size);
+            throw StoreDamageErrors.inFile(disk, Journal.file(epoch), "it has " + file.size() + " bytes instead of " + size);
         }
         JournalScan scan = new JournalScan(disk, epoch, file, sectors);
         scan.readSectors();
@@ -61,30 +61,30 @@ final class JournalScan {
     }
 
     private void readSectors() throws IOException {
-        byte[] buffer = new byte[SECTORS_PER_READ * Sector.BYTES];
+        byte[] buffer = new byte[SECTORS_PER_READ * JournalSector.BYTES];
         for (int at = 0; at < sectors; at++) {
-            int from = at % SECTORS_PER_READ * Sector.BYTES;
+            int from = at % SECTORS_PER_READ * JournalSector.BYTES;
             if (from == 0) {
-                file.read((long) at * Sector.BYTES, ByteBuffer.wrap(buffer));
+                file.read((long) at * JournalSector.BYTES, ByteBuffer.wrap(buffer));
             }
-            if (Sector.isZero(buffer, from)) {
+            if (JournalSector.isZero(buffer, from)) {
                 zeros.set(at);
                 continue;
             }
-            Sector sector = Sector.read(buffer, from);
+            JournalSector sector = JournalSector.read(buffer, from);
             parsed[at] = sector;
             if (sector != null && sector.epoch() == epoch) {
-                contents.put(at, Arrays.copyOfRange(buffer, from, from + Sector.BYTES));
+                contents.put(at, Arrays.copyOfRange(buffer, from, from + JournalSector.BYTES));
             }
         }
     }
 
     /** Whether a file of any length contains no sector of a journal. */
     static boolean isBlank(DiskFile file) throws IOException {
-        byte[] buffer = new byte[Sector.BYTES];
-        for (long at = 0; at < file.size(); at += Sector.BYTES) {
+        byte[] buffer = new byte[JournalSector.BYTES];
+        for (long at = 0; at < file.size(); at += JournalSector.BYTES) {
             file.read(at, ByteBuffer.wrap(buffer));
-            if (!Sector.isZero(buffer, 0)) {
+            if (!JournalSector.isZero(buffer, 0)) {
                 return false;
             }
             // The last sector may be incomplete.
@@ -106,9 +106,9 @@ final class JournalScan {
     /** Rejects sectors that can't be in this file: those of a later epoch, and those that belong in the other file. */
     private void refuseOtherEpochs() {
         for (int at = 0; at < sectors; at++) {
-            Sector sector = sector(at);
+            JournalSector sector = sector(at);
             if (sector != null && sector.epoch() > epoch) {
-                throw damaged("at sector " + at + " it is of epoch " + sector.epoch() + ", but the file " + Image.FILE
+                throw damaged("at sector " + at + " it is of epoch " + sector.epoch() + ", but the file " + VolumeImage.FILE
                         + " is older than that");
             } else if (sector != null && !Journal.file(sector.epoch()).equals(name)) {
                 throw damaged("at sector " + at + " it is of epoch " + sector.epoch() + ", which is the other journal's");
@@ -126,7 +126,7 @@ final class JournalScan {
      */
     long replay(long last, boolean overlap, JournaledVolume volume) {
         long previous = -1;
-        Sector first = frameAt(0);
+        JournalSector first = frameAt(0);
         while (first != null) {
             boolean isNext = previous >= 0 ? first.sequence() == previous + 1
                     : overlap ? first.sequence() <= last + 1 : first.sequence() == last + 1;
@@ -158,11 +158,11 @@ final class JournalScan {
      */
     void makeDurable() throws IOException {
         if (lastFrameAt >= 0) {
-            ByteBuffer frame = ByteBuffer.allocate((position - lastFrameAt) * Sector.BYTES);
+            ByteBuffer frame = ByteBuffer.allocate((position - lastFrameAt) * JournalSector.BYTES);
             for (int at = lastFrameAt; at < position; at++) {
                 frame.put(content(at));
             }
-            file.write((long) lastFrameAt * Sector.BYTES, frame.flip());
+            file.write((long) lastFrameAt * JournalSector.BYTES, frame.flip());
         }
         if (tailToCut) {
             Journal.clear(file, position, sectors);
@@ -171,13 +171,13 @@ final class JournalScan {
     }
 
     /** The first sector of a whole frame at {@code at}; null if there is none. */
-    private @Nullable Sector frameAt(int at) {
-        Sector first = sector(at);
+    private @Nullable JournalSector frameAt(int at) {
+        JournalSector first = sector(at);
         if (first == null || first.epoch() != epoch || first.number() != 0 || first.count() > sectors - at) {
             return null;
         }
         for (int i = 1; i < first.count(); i++) {
-            Sector sector = sector(at + i);
+            JournalSector sector = sector(at + i);
             if (sector == null || !sector.isOfSameFrame(first) || sector.number() != i) {
                 return null;
             }
@@ -186,25 +186,25 @@ final class JournalScan {
     }
 
     /** Returns the payload of the frame at {@link #position}. */
-    private byte[] payload(Sector first) {
+    private byte[] payload(JournalSector first) {
         int length = first.payloadBytes();
-        if (length < JournalFrame.BYTES_MIN || Sector.count(length) != first.count()) {
+        if (length < JournalFrame.BYTES_MIN || JournalSector.count(length) != first.count()) {
             throw damaged("frame " + first.sequence() + " claims " + length + " bytes in " + first.count() + " sectors");
         }
         byte[] payload = new byte[length];
         for (int i = 0; i < first.count(); i++) {
-            int from = i * Sector.PAYLOAD_BYTES;
-            System.arraycopy(content(position + i), Sector.HEADER_BYTES, payload, from,
-                    Math.min(Sector.PAYLOAD_BYTES, length - from));
+            int from = i * JournalSector.PAYLOAD_BYTES;
+            System.arraycopy(content(position + i), JournalSector.HEADER_BYTES, payload, from,
+                    Math.min(JournalSector.PAYLOAD_BYTES, length - from));
         }
         return payload;
     }
 
     /** Checks everything after the complete frames. */
     private void checkTail(long next) {
-        Sector torn = null;
+        JournalSector torn = null;
         for (int at = position; at < sectors; at++) {
-            Sector sector = sector(at);
+            JournalSector sector = sector(at);
             if (sector == null) {
                 tailToCut |= !isZero(at);
             } else if (sector.epoch() == epoch) {
@@ -222,7 +222,7 @@ final class JournalScan {
         boolean missing = position >= sectors;
         boolean rotten = false;
         for (int at = position; at < Math.min(sectors, position + suspects); at++) {
-            Sector sector = sector(at);
+            JournalSector sector = sector(at);
             missing |= sector != null ? sector.epoch() != epoch : isZero(at);
             rotten |= sector == null && !isZero(at);
         }
@@ -231,7 +231,7 @@ final class JournalScan {
         }
     }
 
-    private @Nullable Sector sector(int at) {
+    private @Nullable JournalSector sector(int at) {
         return at < sectors ? parsed[at] : null;
     }
 
@@ -244,6 +244,6 @@ final class JournalScan {
     }
 
     private StoreDamagedException damaged(String what) {
-        return Damage.inFile(disk, name, what);
+        return StoreDamageErrors.inFile(disk, name, what);
     }
 }

@@ -35,7 +35,7 @@ import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
  */
 final class JournaledVolume extends Volume {
     private static final int SLICE_SHIFT = 20;
-    private static final int SLICE_MASK = Image.SLICE_BYTES - 1;
+    private static final int SLICE_MASK = VolumeImage.SLICE_BYTES - 1;
 
     private final Disk disk;
     private final Executor fileThread;
@@ -102,7 +102,7 @@ final class JournaledVolume extends Volume {
     }
 
     private void startFold(Journal journal) {
-        Image image = image(journal);
+        VolumeImage image = image(journal);
         lent.set(0, slices.length);
         fold = new FutureTask<>(() -> {
             image.write(disk, () -> foldAbandoned);
@@ -135,8 +135,8 @@ final class JournaledVolume extends Volume {
         return journal;
     }
 
-    private Image image(Journal journal) {
-        return new Image(journal.sectors(), journal.epoch(), journal.sequence(), slices());
+    private VolumeImage image(Journal journal) {
+        return new VolumeImage(journal.sectors(), journal.epoch(), journal.sequence(), slices());
     }
 
     /** Waits until the image is written, or writes it here if the file thread has not begun yet. */
@@ -201,7 +201,7 @@ final class JournaledVolume extends Volume {
         if (count > before) {
             slices = Arrays.copyOf(slices, count);
             for (int i = before; i < count; i++) {
-                slices[i] = new byte[Image.SLICE_BYTES];
+                slices[i] = new byte[VolumeImage.SLICE_BYTES];
             }
         }
     }
@@ -290,7 +290,7 @@ final class JournaledVolume extends Volume {
 
     @Override
     public int sliceSize() {
-        return Image.SLICE_BYTES;
+        return VolumeImage.SLICE_BYTES;
     }
 
     @Override

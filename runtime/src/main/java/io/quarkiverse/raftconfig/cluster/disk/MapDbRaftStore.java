@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mapdb.IndexTreeLongLongMap;
 
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.SnapshotSink;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
@@ -42,24 +42,24 @@ public final class MapDbRaftStore implements RaftStore {
 
     private final Disk disk;
     private final JournaledVolume volume;
-    private final Growth growth = new Growth();
-    private Records records;
+    private final VolumeCompactionPolicy compactionPolicy = new VolumeCompactionPolicy();
+    private MapDbRecords records;
     private IndexTreeLongLongMap index;
     private final SnapshotFiles snapshots;
-    private final Identity identity;
+    private final NodeIdentity identity;
     private final @Nullable FoundingRecord founding;
     private @Nullable Recovered recovered;
     private volatile Superblock superblock;
     private volatile boolean closed;
 
-    private MapDbRaftStore(Disk disk, JournaledVolume volume, Records records, Superblock superblock) throws IOException {
+    private MapDbRaftStore(Disk disk, JournaledVolume volume, MapDbRecords records, Superblock superblock) throws IOException {
         this.disk = disk;
         this.volume = volume;
         this.records = records;
         this.superblock = superblock;
         this.index = records.map(superblock.indexRecord());
         this.snapshots = new SnapshotFiles(disk);
-        this.identity = new Identity(superblock.nodeId(), superblock.storageId(), superblock.clusterId());
+        this.identity = new NodeIdentity(superblock.nodeId(), superblock.storageId(), superblock.clusterId());
         this.founding = superblock.founding();
         this.recovered = new Recovered(superblock.hardState(), superblock.snapshot(), superblock.base(), readLog(),
                 superblock.commitIndex());
@@ -90,12 +90,13 @@ public final class MapDbRaftStore implements RaftStore {
 
     static MapDbRaftStore open(Disk directory, int journalSectors, @Nullable NodeId configured, Supplier<NodeId> ofNew,
             Supplier<StorageId> storageId, Executor fileThread) throws IOException {
-        Disk disk = new HeldDisk(directory, false);
+        Disk disk = new CloseGuardedDisk(directory, false);
         JournaledVolume volume = null;
         try {
-            volume = Recovery.open(disk, journalSectors, fileThread, empty -> format(empty, ofNew.get(), storageId.get()));
-            Records records = new Records(volume, true);
-            Superblock superblock = records.get(Records.FIRST, Superblock::read);
+            volume = VolumeRecovery.open(disk, journalSectors, fileThread,
+                    empty -> format(empty, ofNew.get(), storageId.get()));
+            MapDbRecords records = new MapDbRecords(volume, true);
+            Superblock superblock = records.get(MapDbRecords.FIRST, Superblock::read);
             if (configured != null && !configured.equals(superblock.nodeId())) {
                 throw RaftConfigLog.LOG.dataDirectoryOfOtherNode(disk.path(), superblock.nodeId().value(), configured.value());
             }
@@ -104,7 +105,7 @@ public final class MapDbRaftStore implements RaftStore {
             close(volume, disk);
             String what = String.valueOf(e.getMessage());
             throw e instanceof UnknownFormatException ? RaftConfigLog.LOG.storeFormatUnknown(disk.path(), what)
-                    : Damage.in(disk, what);
+                    : StoreDamageErrors.in(disk, what);
         } catch (IOException | RuntimeException | Error e) {
             close(volume, disk);
             throw e;
@@ -120,7 +121,7 @@ public final class MapDbRaftStore implements RaftStore {
     }
 
     private static void format(JournaledVolume empty, NodeId nodeId, StorageId storageId) {
-        Records records = new Records(empty, false);
+        MapDbRecords records = new MapDbRecords(empty, false);
         long number = records.put(out -> out.u8(0));
         long index = records.newMap();
         records.update(number, Superblock.ofEmptyStore(index, nodeId, storageId)::write);
@@ -177,7 +178,7 @@ public final class MapDbRaftStore implements RaftStore {
     }
 
     @Override
-    public Identity identity() {
+    public NodeIdentity identity() {
         return identity;
     }
 
@@ -330,7 +331,7 @@ public final class MapDbRaftStore implements RaftStore {
         }
         return orCloseForGood(() -> {
             Superblock next = before.withSnapshot(point);
-            growth.noteUsed(records.usedBytes());
+            compactionPolicy.noteUsed(records.usedBytes());
             long first = before.base().index() + 1;
             long last = Math.min(base.index(), first + CUT_ENTRIES_MAX - 1);
             if (first <= last) {
@@ -341,7 +342,7 @@ public final class MapDbRaftStore implements RaftStore {
             if (!point.equals(before.snapshot())) {
                 snapshots.deleteOld(point.last(), before.snapshot().last());
             }
-            if (next.base().equals(base) && growth.isBeyondUse(records.volumeBytes())) {
+            if (next.base().equals(base) && compactionPolicy.isBeyondUse(records.volumeBytes())) {
                 writeAnew();
             }
             return next.base();
@@ -351,13 +352,14 @@ public final class MapDbRaftStore implements RaftStore {
     /** Copies the store to a volume without free space; cheap just after a cut. */
     private void writeAnew() throws IOException {
         JournaledVolume lean = new JournaledVolume(disk, List.of(), Runnable::run);
-        Records copies = new Records(lean, false);
+        MapDbRecords copies = new MapDbRecords(lean, false);
         Superblock now = superblock;
         long first = copies.put(now::write);
         long map = copies.newMap();
-        if (first != Records.FIRST || map != now.indexRecord()) {
-            throw new IllegalStateException("records " + first + " and " + map + " in the place of " + Records.FIRST + " and "
-                    + now.indexRecord());
+        if (first != MapDbRecords.FIRST || map != now.indexRecord()) {
+            throw new IllegalStateException(
+                    "records " + first + " and " + map + " in the place of " + MapDbRecords.FIRST + " and "
+                            + now.indexRecord());
         }
         IndexTreeLongLongMap copied = copies.map(map);
         for (long i = now.base().index() + 1; i <= now.last().index(); i++) {
@@ -366,9 +368,9 @@ public final class MapDbRaftStore implements RaftStore {
         }
         copies.commit();
         volume.replaceWith(lean.slices());
-        records = new Records(volume, true);
+        records = new MapDbRecords(volume, true);
         index = records.map(map);
-        growth.restart();
+        compactionPolicy.restart();
     }
 
     private void delete(long first, long last) {
@@ -380,7 +382,7 @@ public final class MapDbRaftStore implements RaftStore {
 
     private void commit(Superblock next) {
         if (!next.equals(superblock)) {
-            records.update(Records.FIRST, next::write);
+            records.update(MapDbRecords.FIRST, next::write);
         }
         records.commit();
         superblock = next;

@@ -63,7 +63,7 @@ public final class OfflineStore implements AutoCloseable {
     }
 
     static OfflineStore onDisk(Disk disk) throws IOException {
-        MapDbRaftStore found = MapDbRaftStore.open(new HeldDisk(disk, true), Journal.SECTORS, null, () -> {
+        MapDbRaftStore found = MapDbRaftStore.open(new CloseGuardedDisk(disk, true), Journal.SECTORS, null, () -> {
             throw RaftConfigLog.LOG.noNodesData(disk.path());
         }, () -> {
             throw new AssertionError("no store is made");
@@ -92,12 +92,12 @@ public final class OfflineStore implements AutoCloseable {
      */
     public void foundNewCluster(ReplicaId first, ClusterId clusterId, SnapshotPoint point, SnapshotContent content)
             throws IOException {
-        JournaledVolume volume = Recovery.open(disk, Journal.SECTORS, Runnable::run, empty -> {
+        JournaledVolume volume = VolumeRecovery.open(disk, Journal.SECTORS, Runnable::run, empty -> {
             throw new IllegalStateException("there is no store in " + disk.path());
         });
         try {
-            Records records = new Records(volume, true);
-            Superblock before = records.get(Records.FIRST, Superblock::read);
+            MapDbRecords records = new MapDbRecords(volume, true);
+            Superblock before = records.get(MapDbRecords.FIRST, Superblock::read);
             if (point.last().index() <= before.last().index() || point.last().term() <= before.hardState().term()) {
                 throw new IllegalArgumentException("a snapshot up to " + point.last() + " in the place of a log up to "
                         + before.last() + ", in term " + before.hardState().term());
@@ -112,7 +112,7 @@ public final class OfflineStore implements AutoCloseable {
             Superblock after = new Superblock(before.indexRecord(), first.node(), first.storage(), clusterId,
                     new HardState(point.last().term(), null), point.last().index(), point.last(), point.last(), point, null,
                     true);
-            records.update(Records.FIRST, after::write);
+            records.update(MapDbRecords.FIRST, after::write);
             records.commit();
             snapshots.keepOnly(point.last());
             disk.sync();

@@ -170,7 +170,7 @@ record SnapshotFiles(Disk disk) {
     }
 
     private StoreDamagedException damaged(String name, String what) {
-        return Damage.inFile(disk, name, what);
+        return StoreDamageErrors.inFile(disk, name, what);
     }
 
     /** A snapshot that is being written; it gets its name at the end. Every write becomes a chunk, a long one several. */

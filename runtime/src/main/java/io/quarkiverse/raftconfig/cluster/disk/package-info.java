@@ -3,8 +3,10 @@
  * and this one stores only byte arrays in it: no object is ever serialized. ADR 0020 has the reasons,
  * {@code docs/formats.md} describes the bytes.
  * <p>
- * Start reading at {@link MapDbRaftStore}. Below it, {@link JournaledVolume} keeps an {@link Image} of the store in memory
- * and appends changes to a {@link Journal}; {@link Recovery} restores the store from both. All of them access the disk only
+ * Start reading at {@link MapDbRaftStore}. Below it, {@link JournaledVolume} keeps an {@link VolumeImage} of the store in
+ * memory
+ * and appends changes to a {@link Journal}; {@link VolumeRecovery} restores the store from both. All of them access the disk
+ * only
  * through {@link Disk}, which tests replace by one that loses power.
  */
 @NullMarked

@@ -10,8 +10,8 @@ import io.quarkiverse.raftconfig.raft.ClusterId;
  *
  * @param confirmedAtMillis when {@code state} was last known to be the current one. A member that has applied all that it
  *        knows to be committed, and hears from a leader, says: now
- * @param path as in {@link Frame.Alive}: empty for a member
- * @param formerClusters as in {@link Frame.Alive}
+ * @param path as in {@link FeedFrame.Alive}: empty for a member
+ * @param formerClusters as in {@link FeedFrame.Alive}
  */
 public record FeedStatus(ClusterId cluster, PublishedState state, long confirmedAtMillis, List<Long> path,
         List<ClusterId> formerClusters) {
@@ -20,7 +20,7 @@ public record FeedStatus(ClusterId cluster, PublishedState state, long confirmed
         formerClusters = List.copyOf(formerClusters);
     }
 
-    boolean has(Place place) {
-        return cluster.equals(place.cluster()) && state.revision() >= place.revision();
+    boolean has(ClusterRevision clusterRevision) {
+        return cluster.equals(clusterRevision.cluster()) && state.revision() >= clusterRevision.revision();
     }
 }

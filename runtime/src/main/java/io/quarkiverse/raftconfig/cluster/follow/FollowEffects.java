@@ -3,10 +3,10 @@ package io.quarkiverse.raftconfig.cluster.follow;
 import java.util.List;
 
 /**
- * What the host of a {@link Following} has to do after a step, in this order.
+ * What the host of a {@link FollowerProtocol} has to do after a step, in this order.
  *
  * @param send frames to sources. They are small, and their number is limited by that of the open requests
- * @param wakeAtMillis when to call {@link Following#step} again at the latest
+ * @param wakeAtMillis when to call {@link FollowerProtocol#step} again at the latest
  */
 public record FollowEffects(List<Close> close, List<Dial> dial, List<Send> send, List<Answered> answers, long wakeAtMillis) {
     public FollowEffects {
@@ -54,10 +54,10 @@ public record FollowEffects(List<Close> close, List<Dial> dial, List<Send> send,
     public record Dial(long link, String address) {
     }
 
-    public record Send(long link, Frame frame) {
+    public record Send(long link, FeedFrame frame) {
     }
 
     /** The answer to an {@link FollowInput.Ask}. The node shows a state that fits it. */
-    public record Answered(Ticket ticket, Reply reply) {
+    public record Answered(ReturnAddress returnAddress, FeedResponse response) {
     }
 }

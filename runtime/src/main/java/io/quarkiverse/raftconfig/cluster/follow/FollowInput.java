@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
-/** All that can happen to a {@link Following}. */
+/** All that can happen to a {@link FollowerProtocol}. */
 public sealed interface FollowInput {
     record TimePassed() implements FollowInput {
     }
@@ -10,7 +10,7 @@ public sealed interface FollowInput {
     }
 
     /** A frame of the source. */
-    record Received(long link, Frame frame) implements FollowInput {
+    record Received(long link, FeedFrame frame) implements FollowInput {
     }
 
     /** The connection has failed or ended, or delivered a malformed frame. */
@@ -21,7 +21,7 @@ public sealed interface FollowInput {
     record Unreachable(long link) implements FollowInput {
     }
 
-    /** A question of the application of this node, or of one of its followers ({@link Serving#received}). */
-    record Ask(Ticket ticket, long timeoutMillis, Question question) implements FollowInput {
+    /** A question of the application of this node, or of one of its followers ({@link FeedProtocol#received}). */
+    record Ask(ReturnAddress returnAddress, long timeoutMillis, FeedRequest request) implements FollowInput {
     }
 }

@@ -38,37 +38,37 @@ public final class FollowerCensus {
 
     /** One direct follower, with those below it. Until it reports, it is one unknown instance without a state. */
     private static final class Subtree {
-        final Feed feed;
-        Frame.Report total = new Frame.Report(1, 0);
-        Frame.Builds announced;
+        final FollowerFeed feed;
+        FeedFrame.Report total = new FeedFrame.Report(1, 0);
+        FeedFrame.Builds announced;
         Outdated outdated = Outdated.NONE;
-        Frame.Census instances = Frame.Census.EMPTY;
+        FeedFrame.Census instances = FeedFrame.Census.EMPTY;
 
-        Subtree(Feed feed) {
+        Subtree(FollowerFeed feed) {
             this.feed = feed;
-            this.announced = feed.filter == null ? new Frame.Builds(List.of(Build.UNKNOWN)) : feed.filter.starting();
+            this.announced = feed.filter == null ? new FeedFrame.Builds(List.of(Build.UNKNOWN)) : feed.filter.starting();
         }
 
-        Frame.Report total() {
+        FeedFrame.Report total() {
             return feed.filter == null ? total
-                    : new Frame.Report(total.followers(), feed.effectiveRevision(total.lowestRevision()));
+                    : new FeedFrame.Report(total.followers(), feed.effectiveRevision(total.lowestRevision()));
         }
 
-        Frame.Census instances() {
+        FeedFrame.Census instances() {
             return instancesOrUnknown().map(it -> feed.withCredentials(it.at(feed.effectiveRevision(it.lowestRevision()))));
         }
 
         /** A follower of an earlier version reports only how many there are. */
-        private Frame.Census instancesOrUnknown() {
+        private FeedFrame.Census instancesOrUnknown() {
             return total.followers() == 0 || !instances.builds().isEmpty() ? instances
-                    : Frame.Census.of(Build.UNKNOWN, Instances.of(total.followers(), total.lowestRevision()));
+                    : FeedFrame.Census.of(Build.UNKNOWN, Instances.of(total.followers(), total.lowestRevision()));
         }
     }
 
     FollowerCensus() {
     }
 
-    void add(Feed feed) {
+    void add(FollowerFeed feed) {
         byLink.put(feed.link, new Subtree(feed));
         builds = null;
     }
@@ -87,41 +87,41 @@ public final class FollowerCensus {
      * @param mayServe whether the follower can have others below it. If not, its builds and their conditions count as those of
      *        one instance
      */
-    void received(long link, Frame frame, boolean mayServe) {
+    void received(long link, FeedFrame frame, boolean mayServe) {
         Subtree subtree = byLink.get(link);
         if (subtree == null) {
             return;
         }
-        if (frame instanceof Frame.Report report) {
+        if (frame instanceof FeedFrame.Report report) {
             subtree.total = report;
-        } else if (frame instanceof Frame.Builds announced) {
-            subtree.announced = new Frame.Builds(
+        } else if (frame instanceof FeedFrame.Builds announced) {
+            subtree.announced = new FeedFrame.Builds(
                     List.copyOf(Build.limited(announced.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1))),
                     announced.caveats());
             builds = null;
             caveats = null;
-        } else if (frame instanceof Frame.Pending pending) {
+        } else if (frame instanceof FeedFrame.Pending pending) {
             subtree.outdated = mayServe ? pending.outdated() : Outdated.of(pending.outdated().byName().keySet());
             outdated = null;
-        } else if (frame instanceof Frame.Census census) {
+        } else if (frame instanceof FeedFrame.Census census) {
             subtree.instances = mayServe ? census : firstInstance(census);
         }
     }
 
-    private static Frame.Census firstInstance(Frame.Census census) {
-        return Frame.Census.sum(census.builds().entrySet().stream().limit(1)
-                .map(it -> Frame.Census.of(it.getKey(), it.getValue().single(it.getValue().lowestRevision()))));
+    private static FeedFrame.Census firstInstance(FeedFrame.Census census) {
+        return FeedFrame.Census.sum(census.builds().entrySet().stream().limit(1)
+                .map(it -> FeedFrame.Census.of(it.getKey(), it.getValue().single(it.getValue().lowestRevision()))));
     }
 
     /** How many followers there are, and the lowest revision among them. */
-    public Frame.Report total() {
-        return byLink.values().stream().map(Subtree::total).reduce(Frame.Report.NONE, Frame.Report::and);
+    public FeedFrame.Report total() {
+        return byLink.values().stream().map(Subtree::total).reduce(FeedFrame.Report.NONE, FeedFrame.Report::and);
     }
 
     /** The same for one direct follower, with those below it. */
-    Frame.Report total(long link) {
+    FeedFrame.Report total(long link) {
         Subtree subtree = byLink.get(link);
-        return subtree == null ? Frame.Report.NONE : subtree.total();
+        return subtree == null ? FeedFrame.Report.NONE : subtree.total();
     }
 
     /** See {@link Build#limited}. */
@@ -145,7 +145,7 @@ public final class FollowerCensus {
         return all;
     }
 
-    /** The direct followers that answer a {@link Question.Await}. */
+    /** The direct followers that answer a {@link FeedRequest.Await}. */
     List<Long> linksThatAwait() {
         return byLink.entrySet().stream().filter(it -> !it.getValue().announced.caveats().isEmpty()).map(Map.Entry::getKey)
                 .toList();
@@ -168,7 +168,7 @@ public final class FollowerCensus {
     }
 
     /** By build. Unlike the other views, this is too slow to be read after each write. */
-    public Frame.Census instances() {
-        return Frame.Census.sum(byLink.values().stream().map(Subtree::instances));
+    public FeedFrame.Census instances() {
+        return FeedFrame.Census.sum(byLink.values().stream().map(Subtree::instances));
     }
 }

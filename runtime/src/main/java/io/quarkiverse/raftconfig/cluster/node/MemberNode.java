@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
@@ -77,14 +77,14 @@ public interface MemberNode extends Node {
     boolean knowsOtherBuilds();
 
     /** Lets instances on all nodes try values before they are written. This member conducts the trial. */
-    ConductedTrial conduct(ConductedTrial.Values values);
+    CoordinatedTrial conduct(CoordinatedTrial.Values values);
 
     /**
      * Why the last trial of a proposal has failed, if this node has learned it since its start; else null.
      *
      * @param proposal its revision
      */
-    ConductedTrial.@Nullable Failure failedTrial(long proposal);
+    CoordinatedTrial.@Nullable Failure failedTrial(long proposal);
 
     /** Whether this node has seen, since its start, the trial that led to {@code revision}. */
     boolean wasTried(Revision revision);

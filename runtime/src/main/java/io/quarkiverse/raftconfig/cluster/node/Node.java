@@ -7,7 +7,7 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -83,7 +83,7 @@ public interface Node {
     Followers followers();
 
     /** As {@link Followers#await}, for the followers of all members that can be reached. */
-    CompletionStage<Reply.Awaited> awaitOnFollowers(long revision, long timeoutMillis);
+    CompletionStage<FeedResponse.Awaited> awaitOnFollowers(long revision, long timeoutMillis);
 
     /** How many writes and changes of the cluster wait for their outcome. */
     int writesInProgress();

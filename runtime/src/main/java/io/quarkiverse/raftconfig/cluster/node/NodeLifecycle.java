@@ -25,10 +25,10 @@ import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
 import io.quarkiverse.raftconfig.cluster.ports.Degradation;
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
-import io.quarkiverse.raftconfig.cluster.ports.Lanes;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
@@ -57,8 +57,8 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  */
 final class NodeLifecycle {
     private final NodeSettings settings;
-    private final Loop loop;
-    private final Lanes lanes;
+    private final NodeEventLoop loop;
+    private final NodeExecutors executors;
     private final PeerTransport transport;
     private final RandomGenerator random;
     private final ReplicaId self;
@@ -78,7 +78,7 @@ final class NodeLifecycle {
     private final StatusPublisher statusPublisher;
     final StopDelay stopDelay;
 
-    private Identity identity;
+    private NodeIdentity identity;
     private boolean wasRemoved;
     private long handsOverAtMillis = Long.MIN_VALUE;
     private @Nullable OrderlyStop stop;
@@ -89,7 +89,7 @@ final class NodeLifecycle {
         RaftStore store = ports.store();
         this.settings = settings;
         this.loop = ports.loop();
-        this.lanes = ports.lanes();
+        this.executors = ports.executors();
         this.transport = ports.transport();
         this.random = random;
         this.identity = store.identity();
@@ -98,7 +98,7 @@ final class NodeLifecycle {
         this.availability = new Availability(self.node(), transport, this::degraded, this::suspended);
         Deadlines deadlines = new Deadlines(loop);
         StateWaits waits = new StateWaits(deadlines);
-        StoreWriter writer = new StoreWriter(store, lanes.store(), loop, ports.times(), this::storeCommitted,
+        StoreWriter writer = new StoreWriter(store, executors.store(), loop, ports.times(), this::storeCommitted,
                 availability::storeFailed);
         ClusterAffiliation affiliation = new ClusterAffiliation(identity.clusterId(), store.hasBeenMember(), this::joined);
         this.host = new CoreHost(core(recovered), self, loop, writer, transport, availability, affiliation);
@@ -107,7 +107,7 @@ final class NodeLifecycle {
         this.parts = new HostParts(self, settings, loop, ports.times(), store, writer, transport, host, applier, appender,
                 waits, deadlines, availability, affiliation);
 
-        this.snapshots = new NodeSnapshots(parts, lanes.files(), recovered, this::stepped);
+        this.snapshots = new NodeSnapshots(parts, executors.files(), recovered, this::stepped);
         this.membership = new NodeMembership(parts, this::writeStatus);
         this.founding = new FoundingHost(parts, random, this::writeStatus, this::found);
         this.requests = new NodeRequests(parts, membership, this::status);
@@ -201,7 +201,7 @@ final class NodeLifecycle {
     }
 
     private void joined(ClusterId clusterId) {
-        identity = new Identity(self.node(), self.storage(), clusterId);
+        identity = new NodeIdentity(self.node(), self.storage(), clusterId);
         RaftConfigLog.LOG.joined(self.node().value(), clusterId.toString());
         transport.joined(clusterId);
         founding.feed(new FoundingInput.Joined());
@@ -238,7 +238,7 @@ final class NodeLifecycle {
         if (!availability.beginStop()) {
             return;
         }
-        stop = new OrderlyStop(parts, lanes, this::leave, timeoutMillis, stopped);
+        stop = new OrderlyStop(parts, executors, this::leave, timeoutMillis, stopped);
         stop.begin();
         progress.fail(new IllegalStateException("the node was stopped"));
         requests.endWaits(Availability.STOPPING);

@@ -6,7 +6,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import io.quarkiverse.raftconfig.cluster.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 
 /**
  * The three threads of a node beside its loop. They are daemon threads, so that a disk that does not answer can't keep a
@@ -17,11 +17,12 @@ public final class NodeThreads {
     private final ExecutorService files = thread("raft-config-files");
     private final ExecutorService notifier = thread("raft-config-notifier");
 
-    public Lanes lanes() {
-        return new Lanes(store, files, notifier, () -> List.of(store, files, notifier).forEach(ExecutorService::shutdown));
+    public NodeExecutors executors() {
+        return new NodeExecutors(store, files, notifier,
+                () -> List.of(store, files, notifier).forEach(ExecutorService::shutdown));
     }
 
-    /** Waits, after {@link Lanes#close}, until all three have ended; returns false after the timeout. */
+    /** Waits, after {@link NodeExecutors#close}, until all three have ended; returns false after the timeout. */
     public boolean awaitEnd(long timeoutMillis) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         for (ExecutorService thread : List.of(store, files, notifier)) {

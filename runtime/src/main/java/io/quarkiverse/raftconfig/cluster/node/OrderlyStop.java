@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.ports.Lanes;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.raft.Answer;
 import io.quarkiverse.raftconfig.raft.Input;
 
@@ -19,11 +19,11 @@ import io.quarkiverse.raftconfig.raft.Input;
  */
 final class OrderlyStop extends NodePart {
 
-    private final Lanes lanes;
+    private final NodeExecutors executors;
     private final Supplier<CompletionStage<Void>> leave;
     private final CompletableFuture<Void> stopped;
-    private final Loop.Timer patience;
-    private final Loop.Timer limit;
+    private final NodeEventLoop.Timer patience;
+    private final NodeEventLoop.Timer limit;
     private boolean handingOver;
     private boolean leaving;
 
@@ -31,10 +31,10 @@ final class OrderlyStop extends NodePart {
      * @param leave ends the node's part in the cluster, and completes when it has disconnected
      * @param stopped completed when all is closed; fails after {@code timeoutMillis}
      */
-    OrderlyStop(HostParts parts, Lanes lanes, Supplier<CompletionStage<Void>> leave, long timeoutMillis,
+    OrderlyStop(HostParts parts, NodeExecutors executors, Supplier<CompletionStage<Void>> leave, long timeoutMillis,
             CompletableFuture<Void> stopped) {
         super(parts);
-        this.lanes = lanes;
+        this.executors = executors;
         this.leave = leave;
         this.stopped = stopped;
         this.limit = loop.schedule(timeoutMillis, () -> timeIsOver(timeoutMillis));
@@ -79,7 +79,7 @@ final class OrderlyStop extends NodePart {
 
     /** A second call has no effect. */
     private void close() {
-        writer.close(lanes.close(), () -> {
+        writer.close(executors.close(), () -> {
             limit.cancel();
             stopped.complete(null);
         });

@@ -24,19 +24,19 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.FrameCodec;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrameCodec;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.host.Notifier;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
-import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
-import io.quarkiverse.raftconfig.cluster.node.trial.NodesBelow;
+import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
+import io.quarkiverse.raftconfig.cluster.node.trial.DownstreamNodes;
 import io.quarkiverse.raftconfig.cluster.node.trial.ParticipantHost;
-import io.quarkiverse.raftconfig.cluster.ports.Lanes;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
@@ -47,7 +47,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -59,12 +59,12 @@ import io.quarkiverse.raftconfig.raft.Recovered;
 
 /** Runs the algorithm as a member. It passes each call from the caller's thread to the parts of {@link NodeLifecycle}. */
 public final class RaftNode implements MemberNode {
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private final ConfigState state;
     private final Notifier notifier;
     private final NodeLifecycle lifecycle;
     private final NodeRequests requests;
-    private final WorkTimes times;
+    private final WorkTimeMetrics times;
     private final int inFlightMax;
     private final Semaphore writes;
     private final Semaphore reads;
@@ -73,14 +73,15 @@ public final class RaftNode implements MemberNode {
     private final OtherMembers others = this::askAboutFollowers;
     private final Applications applications;
     private final ParticipantHost participant;
-    private final NodesBelow below;
+    private final DownstreamNodes below;
     private volatile Followers followers = Followers.NONE;
 
     /**
      * The ports of a node. It closes store, transport and lanes when its start fails, and when it is stopped. The caller ends
      * the loop, after {@link #stop}.
      */
-    public record Ports(Loop loop, Lanes lanes, RaftStore store, PeerTransport transport, WorkTimes times) {
+    public record Ports(NodeEventLoop loop, NodeExecutors executors, RaftStore store, PeerTransport transport,
+            WorkTimeMetrics times) {
     }
 
     private RaftNode(NodeSettings settings, Ports ports, RandomGenerator random) {
@@ -88,11 +89,11 @@ public final class RaftNode implements MemberNode {
         this.times = ports.times();
         Recovered recovered = ports.store().recovered();
         this.state = NodeSnapshots.stateAtStart(ports.store(), recovered);
-        this.notifier = new Notifier(ports.lanes().notifier(), ports.store().identity().nodeId());
+        this.notifier = new Notifier(ports.executors().notifier(), ports.store().identity().nodeId());
         this.lifecycle = new NodeLifecycle(settings, ports, random, recovered, state, notifier);
         refuseForbiddenPeers(settings, lifecycle.status());
         this.requests = lifecycle.requests;
-        this.below = new NodesBelow(others, this::followers, () -> status().leader(), loop.limits());
+        this.below = new DownstreamNodes(others, this::followers, () -> status().leader(), loop.limits());
         this.applications = new Applications(others, this::askForCheck, this::followers, loop, settings.ownerCheckMillis());
         this.participant = new ParticipantHost(status().identity().nodeId().value(), status().identity().storageId().low(),
                 loop);
@@ -126,7 +127,7 @@ public final class RaftNode implements MemberNode {
             node = new RaftNode(settings, ports, random);
         } catch (RuntimeException e) {
             FailedStartCleanup cleanup = new FailedStartCleanup();
-            cleanup.add(ports.lanes().close());
+            cleanup.add(ports.executors().close());
             cleanup.add(ports.store()::close);
             cleanup.add(() -> ports.loop().execute(ports.transport()::stop));
             cleanup.runAfter(e);
@@ -247,11 +248,12 @@ public final class RaftNode implements MemberNode {
     }
 
     @Override
-    public CompletionStage<Reply.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
+    public CompletionStage<FeedResponse.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
         return followers.await(revision, timeoutMillis).thenCombine(
-                others.ask(member -> true, new Question.Await(revision), timeoutMillis),
-                (awaited, replies) -> replies.stream().filter(Reply.Awaited.class::isInstance).map(Reply.Awaited.class::cast)
-                        .reduce(awaited, Reply.Awaited::and));
+                others.ask(member -> true, new FeedRequest.Await(revision), timeoutMillis),
+                (awaited, responses) -> responses.stream().filter(FeedResponse.Awaited.class::isInstance)
+                        .map(FeedResponse.Awaited.class::cast)
+                        .reduce(awaited, FeedResponse.Awaited::and));
     }
 
     private CompletionStage<List<Bytes>> askAboutFollowers(Predicate<NodeId> members, Bytes message, long timeoutMillis) {
@@ -264,24 +266,24 @@ public final class RaftNode implements MemberNode {
     }
 
     private CompletionStage<Bytes> answerAboutFollowers(NodeId from, Bytes message) {
-        Frame frame = FrameCodec.decode(message);
-        CompletionStage<? extends Reply> reply;
-        if (frame instanceof Frame.Builds report) {
+        FeedFrame frame = FeedFrameCodec.decode(message);
+        CompletionStage<? extends FeedResponse> response;
+        if (frame instanceof FeedFrame.Builds report) {
             applications.announced(from, report);
             return CompletableFuture.completedFuture(message);
-        } else if (frame instanceof Frame.Census) {
-            return applications.census().thenApply(FrameCodec::encode);
-        } else if (frame instanceof Frame.Try request) {
-            return CompletableFuture.completedFuture(FrameCodec.encode(participant.onTry(request, followers)));
-        } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Await await) {
-            reply = followers.await(await.revision(), Question.Await.shorter(ask.timeoutMillis()));
-        } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
-            reply = applications.answer(check, ask.timeoutMillis());
+        } else if (frame instanceof FeedFrame.Census) {
+            return applications.census().thenApply(FeedFrameCodec::encode);
+        } else if (frame instanceof FeedFrame.Try request) {
+            return CompletableFuture.completedFuture(FeedFrameCodec.encode(participant.onTry(request, followers)));
+        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Await await) {
+            response = followers.await(await.revision(), FeedRequest.Await.shorter(ask.timeoutMillis()));
+        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
+            response = applications.answer(check, ask.timeoutMillis());
         } else {
             return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.CONFLICT,
                     "this version does not know the question"));
         }
-        return reply.thenApply(it -> FrameCodec.encode(new Frame.Answer(0, it)));
+        return response.thenApply(it -> FeedFrameCodec.encode(new FeedFrame.Answer(0, it)));
     }
 
     @Override
@@ -312,13 +314,13 @@ public final class RaftNode implements MemberNode {
     }
 
     @Override
-    public ConductedTrial conduct(ConductedTrial.Values values) {
-        return new ConductedTrial(loop, participant, below, ThreadLocalRandom.current().nextLong(), applications::builds,
+    public CoordinatedTrial conduct(CoordinatedTrial.Values values) {
+        return new CoordinatedTrial(loop, participant, below, ThreadLocalRandom.current().nextLong(), applications::builds,
                 values);
     }
 
     @Override
-    public ConductedTrial.@Nullable Failure failedTrial(long proposal) {
+    public CoordinatedTrial.@Nullable Failure failedTrial(long proposal) {
         return participant.failureOf(proposal);
     }
 

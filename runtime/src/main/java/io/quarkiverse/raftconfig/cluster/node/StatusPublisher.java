@@ -12,8 +12,8 @@ import io.quarkiverse.raftconfig.cluster.node.membership.FoundingHost;
 import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
 import io.quarkiverse.raftconfig.cluster.ports.Degradation;
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.raft.CatchUpProgress;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftCore;
@@ -31,7 +31,7 @@ final class StatusPublisher extends NodePart {
 
     StatusPublisher(HostParts parts, NodeSnapshots snapshots, NodeMembership membership, FoundingHost founding,
             DiskWatch diskWatch,
-            StartProgress progress, Identity identity) {
+            StartProgress progress, NodeIdentity identity) {
         super(parts);
         this.snapshots = snapshots;
         this.membership = membership;
@@ -46,11 +46,11 @@ final class StatusPublisher extends NodePart {
         return status;
     }
 
-    void write(Identity identity) {
+    void write(NodeIdentity identity) {
         status = now(identity);
     }
 
-    private MemberStatus now(Identity identity) {
+    private MemberStatus now(NodeIdentity identity) {
         RaftCore core = host.core();
         boolean takesPart = host.takesPart();
         ReplicaId leader = takesPart ? core.leader() : null;
@@ -76,7 +76,7 @@ final class StatusPublisher extends NodePart {
         return diskWatch.isSilent() ? Degradation.SILENT_DISK : null;
     }
 
-    private String waitingFor(Identity identity) {
+    private String waitingFor(NodeIdentity identity) {
         String joining = membership.waitingFor();
         if (!progress.isOpen()) {
             return "its peer port";

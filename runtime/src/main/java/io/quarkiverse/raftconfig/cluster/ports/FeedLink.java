@@ -35,7 +35,7 @@ public interface FeedLink {
         return true;
     }
 
-    /** The key of its token, as in {@code Token}, if the other end has a token for one application; otherwise null. */
+    /** The key of its token, as in {@code StoredToken}, if the other end has a token for one application; otherwise null. */
     default @Nullable String tokenKey() {
         return null;
     }

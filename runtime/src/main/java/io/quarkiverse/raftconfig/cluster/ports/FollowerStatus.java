@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.raft.Role;
  * @param ageMillis the time since that confirmation; without a state, the time since the start
  * @param isRejected whether its address or credentials have turned out to be wrong, or its token was withdrawn
  */
-public record FollowerStatus(Identity identity, long lastApplied, long revision, boolean hasState, boolean caughtUp,
+public record FollowerStatus(NodeIdentity identity, long lastApplied, long revision, boolean hasState, boolean caughtUp,
         long ageMillis, boolean isRejected, boolean stopping, @Nullable String waitingFor) implements NodeStatus {
 
     @Override

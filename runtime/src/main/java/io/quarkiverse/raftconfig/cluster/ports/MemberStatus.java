@@ -33,7 +33,7 @@ import io.quarkiverse.raftconfig.raft.Role;
  *        leader, and everything that was in its log at the start
  * @param degradation why this node has stopped participating, or rejects writes and linearizable reads; null if neither
  */
-public record MemberStatus(Identity identity, Role role, long term, @Nullable NodeId leader, long commitIndex,
+public record MemberStatus(NodeIdentity identity, Role role, long term, @Nullable NodeId leader, long commitIndex,
         long lastApplied, long lastLogIndex, long snapshotIndex, long revision, long logBytes, Membership membership,
         long membershipIndex, Membership committedMembership, long committedMembershipIndex, boolean changing,
         SortedMap<NodeId, CatchUpProgress> catchUp, SortedMap<NodeId, ReplicaId> connected, SortedSet<NodeId> inPlainText,

@@ -6,7 +6,7 @@ import io.quarkiverse.raftconfig.raft.Role;
 
 /** A member or a follower at one moment, for health checks, metrics and {@code GET /status}. Immutable. */
 public sealed interface NodeStatus permits MemberStatus, FollowerStatus {
-    Identity identity();
+    NodeIdentity identity();
 
     /** {@link Role#OBSERVER} on a follower. {@link Role#FOLLOWER} is a member that does not lead. */
     Role role();

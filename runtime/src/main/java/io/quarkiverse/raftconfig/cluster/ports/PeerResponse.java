@@ -35,7 +35,8 @@ public sealed interface PeerResponse {
     /**
      * The answer to a {@link PeerRequest.OfFollowers}.
      *
-     * @param message an encoded {@code cluster.follow.Frame}: {@code Answer} to {@code Ask}, {@code Tried} to {@code Try}, the
+     * @param message an encoded {@code cluster.follow.FeedFrame}: {@code Answer} to {@code Ask}, {@code Tried} to {@code Try},
+     *        the
      *        member's {@code Census} to an empty one, and the same message to {@code Builds}
      */
     record OfFollowers(Bytes message) implements PeerResponse {

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.raft.SnapshotPoint;
  */
 public interface RaftStore extends AutoCloseable {
     /** As found when the store was opened. An empty directory becomes an empty store with a new storage id. */
-    Identity identity();
+    NodeIdentity identity();
 
     /** The founding record as found when the store was opened; null for none. */
     @Nullable

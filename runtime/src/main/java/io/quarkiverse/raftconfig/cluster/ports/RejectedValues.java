@@ -5,7 +5,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 
 /**
  * A bean, setting or live value has failed with the present values of some properties. It keeps earlier ones, if it has any.
@@ -30,13 +30,14 @@ public record RejectedValues(String place, String reason, Collection<String> nam
      * @return null if none of them is rejected
      */
     public @Nullable RejectedValues among(Collection<String> storedNames) {
-        List<String> rejected = storedNames.stream().filter(it -> names.contains(Name.of(it).withoutProfile())).toList();
+        List<String> rejected = storedNames.stream().filter(it -> names.contains(ParsedName.of(it).withoutProfile())).toList();
         if (rejected.isEmpty()) {
             return null;
         }
         // The live value may get them through an expression.
         String own = property;
-        boolean isRevealed = own == null || rejected.stream().allMatch(it -> Name.of(it).withoutProfile().startsWith(own));
+        boolean isRevealed = own == null
+                || rejected.stream().allMatch(it -> ParsedName.of(it).withoutProfile().startsWith(own));
         return new RejectedValues(isRevealed ? place : "the live value of another property", reason, rejected);
     }
 }

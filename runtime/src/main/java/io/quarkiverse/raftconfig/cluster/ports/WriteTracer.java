@@ -47,7 +47,7 @@ public interface WriteTracer {
         /**
          * Called once.
          *
-         * @param outcome see {@link WorkTimes#outcome}
+         * @param outcome see {@link WorkTimeMetrics#outcome}
          * @param result null if the write failed
          * @param index of the entry in the log; 0 if it is not known
          */

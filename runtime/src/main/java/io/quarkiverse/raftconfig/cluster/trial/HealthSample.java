@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param beganAtMillis when it began: it says nothing about values that came later
  * @param problem null if the application is healthy; contains no value of a property
  * @param by what was checked, for people
- * @param hasSeenWork as {@link Judge#hasSeenWork}
+ * @param hasSeenWork as {@link TrialHealthProbe#hasSeenWork}
  */
 public record HealthSample(long beganAtMillis, @Nullable String problem, String by, boolean hasSeenWork) {
 }

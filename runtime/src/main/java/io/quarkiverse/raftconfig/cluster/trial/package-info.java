@@ -3,14 +3,14 @@
  * belong to its host, and {@code ArchitectureTest} keeps them out.
  *
  * <pre>
- *         {@link Conductor}          on the member that has the write: which step is next, and when to give up
+ *         {@link TrialCoordinator}          on the member that has the write: which step is next, and when to give up
  *              │ Try  ↑ Tried
- *         {@link Participant}        on each node: its application, and the nodes below it
+ *         {@link TrialParticipant}        on each node: its application, and the nodes below it
  *          /        \
  *   Participant   Participant
  * </pre>
  *
- * Nothing is stored before all have agreed. A node uses the new values only as long as it hears {@link Frame.Try} again and
+ * Nothing is stored before all have agreed. A node uses the new values only as long as it hears {@link FeedFrame.Try} again and
  * again. So a crash, a restart, a lost connection and the end of the conductor all end the trial, and nobody has to remember
  * it.
  */
@@ -19,4 +19,4 @@ package io.quarkiverse.raftconfig.cluster.trial;
 
 import org.jspecify.annotations.NullMarked;
 
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;

@@ -46,14 +46,14 @@ final class ConnectionLog {
         logged.remove(slowness(connection));
     }
 
-    void refused(NodeId peer, Refusal refusal) {
+    void refused(NodeId peer, HandshakeRefusal refusal) {
         if (isNew(new Logged(peer.value(), refusal.name()))) {
             RaftConfigLog.LOG.peerRefused(self, peer.value(), refusal.words);
         }
     }
 
     /** @param peer that refuses this node: its id, or the address if that is all that is known */
-    void refusedBy(String peer, Refusal refusal) {
+    void refusedBy(String peer, HandshakeRefusal refusal) {
         if (isNew(new Logged(peer, "by " + refusal))) {
             RaftConfigLog.LOG.refusedByPeer(self, peer, refusal.words);
         }

@@ -20,8 +20,8 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport.UnreachableException;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport.UnreachableException.Kind;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
-import io.quarkiverse.raftconfig.cluster.wire.tls.Tls;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFailure;
 
 /**
@@ -39,7 +39,7 @@ final class FeedDial {
             + "right, the members run without TLS";
 
     private final VertxLoop loop;
-    private final @Nullable Tls tls;
+    private final @Nullable TlsContexts tls;
     private final FeedSettings settings;
     private final ChannelGroup channels;
     private final Queue<InetSocketAddress> left;
@@ -49,7 +49,7 @@ final class FeedDial {
     private @Nullable String rejection;
     private boolean hasConnected;
 
-    FeedDial(VertxLoop loop, @Nullable Tls tls, FeedSettings settings, ChannelGroup channels,
+    FeedDial(VertxLoop loop, @Nullable TlsContexts tls, FeedSettings settings, ChannelGroup channels,
             List<InetSocketAddress> addresses, CompletableFuture<FeedLink> outcome) {
         this.loop = loop;
         this.tls = tls;
@@ -76,7 +76,7 @@ final class FeedDial {
         start();
     }
 
-    private void connect(InetSocketAddress address, @Nullable Tls encryption) {
+    private void connect(InetSocketAddress address, @Nullable TlsContexts encryption) {
         Attempt attempt = new Attempt(address, encryption);
         new Bootstrap().group(loop.netty()).channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX).option(ChannelOption.TCP_NODELAY, true)
@@ -97,10 +97,10 @@ final class FeedDial {
 
     private final class Attempt implements TcpFeedLink.Owner {
         private final InetSocketAddress address;
-        private final @Nullable Tls encryption;
-        private Loop.@Nullable Timer deadline;
+        private final @Nullable TlsContexts encryption;
+        private NodeEventLoop.@Nullable Timer deadline;
 
-        Attempt(InetSocketAddress address, @Nullable Tls encryption) {
+        Attempt(InetSocketAddress address, @Nullable TlsContexts encryption) {
             this.address = address;
             this.encryption = encryption;
         }
@@ -125,7 +125,8 @@ final class FeedDial {
         @Override
         public void failed(@Nullable String why, @Nullable Throwable cause) {
             end();
-            if (encryption != null && encryption.allowsPlainText() && cause != null && Tls.wasAnsweredInPlainText(cause)) {
+            if (encryption != null && encryption.allowsPlainText() && cause != null
+                    && TlsContexts.wasAnsweredInPlainText(cause)) {
                 connect(address, null);
                 return;
             }

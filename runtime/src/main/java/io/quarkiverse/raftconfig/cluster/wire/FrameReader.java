@@ -22,7 +22,7 @@ final class FrameReader {
     /** The beginning of an incomplete frame. */
     private final ByteArrayOutputStream held = new ByteArrayOutputStream();
     /** How many bytes of that frame are needed to go on. */
-    private int wanted = Frames.PREFIX_BYTES;
+    private int wanted = FrameFormat.PREFIX_BYTES;
     private @Nullable ByteArrayOutputStream parts;
     private int partsKind;
 
@@ -46,40 +46,40 @@ final class FrameReader {
             held.reset();
         }
         int at = 0;
-        wanted = Frames.PREFIX_BYTES;
+        wanted = FrameFormat.PREFIX_BYTES;
         while (bytes.length - at >= wanted) {
             int length = length(bytes, at);
-            wanted = Frames.PREFIX_BYTES + length;
+            wanted = FrameFormat.PREFIX_BYTES + length;
             if (bytes.length - at >= wanted) {
                 frame(bytes, at, length);
                 at += wanted;
-                wanted = Frames.PREFIX_BYTES;
+                wanted = FrameFormat.PREFIX_BYTES;
             }
         }
         held.write(bytes, at, bytes.length - at);
     }
 
     private static int length(byte[] bytes, int at) {
-        int length = Frames.i32(bytes, at);
-        int fixed = Frames.HEADER_BYTES - Frames.PREFIX_BYTES;
-        if (length < fixed || length > fixed + Frames.PAYLOAD_BYTES_MAX) {
+        int length = FrameFormat.i32(bytes, at);
+        int fixed = FrameFormat.HEADER_BYTES - FrameFormat.PREFIX_BYTES;
+        if (length < fixed || length > fixed + FrameFormat.PAYLOAD_BYTES_MAX) {
             throw new MalformedException("a frame of " + length + " bytes");
         }
         return length;
     }
 
     private void frame(byte[] bytes, int start, int length) {
-        if (Frames.i32(bytes, start + 4) != Frames.checksum(bytes, start, length)) {
+        if (FrameFormat.i32(bytes, start + 4) != FrameFormat.checksum(bytes, start, length)) {
             throw new MalformedException("a frame whose checksum does not match");
         }
         int kind = bytes[start + 8] & 0xff;
         int part = bytes[start + 9] & 0xff;
-        int at = start + Frames.HEADER_BYTES;
-        int size = length + Frames.PREFIX_BYTES - Frames.HEADER_BYTES;
+        int at = start + FrameFormat.HEADER_BYTES;
+        int size = length + FrameFormat.PREFIX_BYTES - FrameFormat.HEADER_BYTES;
         switch (part) {
-            case Frames.WHOLE -> deliver(kind, new ByteReader(bytes, at, size));
-            case Frames.MORE_FOLLOWS -> gather(kind, bytes, at, size);
-            case Frames.LAST -> {
+            case FrameFormat.WHOLE -> deliver(kind, new ByteReader(bytes, at, size));
+            case FrameFormat.MORE_FOLLOWS -> gather(kind, bytes, at, size);
+            case FrameFormat.LAST -> {
                 byte[] message = gather(kind, bytes, at, size).toByteArray();
                 parts = null;
                 deliver(kind, new ByteReader(message));
@@ -96,8 +96,8 @@ final class FrameReader {
         if (kind != partsKind) {
             throw new MalformedException("a part of kind " + kind + " among those of kind " + partsKind);
         }
-        if (parts.size() + size > Frames.MESSAGE_BYTES_MAX) {
-            throw new MalformedException("a message of more than " + Frames.MESSAGE_BYTES_MAX + " bytes");
+        if (parts.size() + size > FrameFormat.MESSAGE_BYTES_MAX) {
+            throw new MalformedException("a message of more than " + FrameFormat.MESSAGE_BYTES_MAX + " bytes");
         }
         parts.write(bytes, at, size);
         return parts;

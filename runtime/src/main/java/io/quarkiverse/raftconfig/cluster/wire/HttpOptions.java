@@ -2,14 +2,14 @@ package io.quarkiverse.raftconfig.cluster.wire;
 
 import java.util.Set;
 
-import io.quarkiverse.raftconfig.cluster.wire.tls.Tls;
+import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
 import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 
-/** The HTTP/2 options of connections between peers, for both ends. {@link Tls} adds encryption. */
+/** The HTTP/2 options of connections between peers, for both ends. {@link TlsContexts} adds encryption. */
 final class HttpOptions {
     /** Carries Raft and founding messages. */
     static final String RAFT_PATH = "/raft-config/peer/raft";

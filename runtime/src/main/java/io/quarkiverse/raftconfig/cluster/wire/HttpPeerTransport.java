@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
-import io.quarkiverse.raftconfig.cluster.wire.tls.Tls;
+import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
@@ -31,38 +31,39 @@ import io.vertx.core.net.NetSocket;
 /**
  * Connects this node with its peers over HTTP/2. Each pair of nodes has one connection, which either of them may have
  * dialled. A handshake identifies both ends once, so messages don't repeat it. See {@link Peer} for how connections come and
- * go, and {@link ConnectionChecks} for those that have to be closed.
+ * go, and {@link ConnectionMonitor} for those that have to be closed.
  */
 public final class HttpPeerTransport implements PeerTransport {
     private final VertxLoop loop;
     private final WireSettings settings;
     private final PeerKeys keys;
-    private final WorkTimes times;
-    private final @Nullable Tls tls;
-    final Peers peers = new Peers(id -> new Peer(session(), id));
+    private final WorkTimeMetrics times;
+    private final @Nullable TlsContexts tls;
+    final PeerRegistry peers = new PeerRegistry(id -> new Peer(transportContext(), id));
     private final SortedMap<NodeId, HostAndPort> addresses = new TreeMap<>();
     private List<HostAndPort> sought = List.of();
     private List<SeedAddress> seedAddresses = List.of();
     /** Exists from {@link #start} on. */
-    private @Nullable Session session;
+    private @Nullable TransportContext transportContext;
     private @Nullable CompletionStage<Integer> port;
     private int requiredFeatureLevel = FeatureLevel.FIRST;
 
     /** @param keys their ids are sent to peers, and those of peers are recorded there */
-    public HttpPeerTransport(VertxLoop loop, WireSettings settings, PeerSecurity security, PeerKeys keys, WorkTimes times) {
+    public HttpPeerTransport(VertxLoop loop, WireSettings settings, PeerSecurity security, PeerKeys keys,
+            WorkTimeMetrics times) {
         this.loop = loop;
         this.settings = settings;
         this.keys = keys;
         this.times = times;
-        this.tls = Tls.of(security, Tls.HTTP_2);
+        this.tls = TlsContexts.of(security, TlsContexts.HTTP_2);
     }
 
     @Override
     public CompletionStage<Void> start(Local local, Listener listener) {
         LocalIdentity self = new LocalIdentity(local, keys);
         self.requireFeatureLevel(requiredFeatureLevel);
-        Session started = new Session(loop, settings, tls, peers, self, listener, times);
-        session = started;
+        TransportContext started = new TransportContext(loop, settings, tls, peers, self, listener, times);
+        transportContext = started;
         // First the port: no cluster should admit a node that the others can't reach.
         return openPort().thenRun(() -> {
             if (!started.stopped) {
@@ -78,7 +79,7 @@ public final class HttpPeerTransport implements PeerTransport {
         named.forEach((id, address) -> parsed.put(id, parse(id, address)));
         addresses.clear();
         addresses.putAll(parsed);
-        if (session != null && !session.stopped) {
+        if (transportContext != null && !transportContext.stopped) {
             reachAll();
             openPort().exceptionally(failure -> {
                 RaftConfigLog.LOG.error(failure.getMessage());
@@ -90,14 +91,14 @@ public final class HttpPeerTransport implements PeerTransport {
     @Override
     public void seek(List<String> addresses) {
         sought = addresses.stream().map(HostAndPort::parse).toList();
-        if (session != null && !session.stopped) {
+        if (transportContext != null && !transportContext.stopped) {
             seekAll();
         }
     }
 
     private void seekAll() {
         seedAddresses.forEach(SeedAddress::stop);
-        seedAddresses = sought.stream().map(address -> new SeedAddress(session(), address)).toList();
+        seedAddresses = sought.stream().map(address -> new SeedAddress(transportContext(), address)).toList();
         seedAddresses.forEach(SeedAddress::connect);
     }
 
@@ -124,7 +125,7 @@ public final class HttpPeerTransport implements PeerTransport {
             if (addresses.isEmpty() && sought.isEmpty() && !self().awaitsOthers()) {
                 return CompletableFuture.completedFuture(null);
             }
-            opening = session().port.open();
+            opening = transportContext().port.open();
             port = opening;
             opening.whenComplete((opened, failure) -> {
                 if (failure != null) {
@@ -143,8 +144,8 @@ public final class HttpPeerTransport implements PeerTransport {
      */
     public void certificatesChanged() {
         loop.execute(() -> {
-            if (session != null && !session.stopped) {
-                session.checks.certificatesChanged();
+            if (transportContext != null && !transportContext.stopped) {
+                transportContext.monitor.certificatesChanged();
             }
         });
     }
@@ -159,7 +160,7 @@ public final class HttpPeerTransport implements PeerTransport {
     public void joined(ClusterId clusterId) {
         self().joined(clusterId);
         for (PeerConnection connection : peers.connections()) {
-            if (!session().refuse(connection)) {
+            if (!transportContext().refuse(connection)) {
                 connection.sendJoined(clusterId);
             }
         }
@@ -208,9 +209,9 @@ public final class HttpPeerTransport implements PeerTransport {
     @Override
     public void requireFeatureLevel(int level) {
         requiredFeatureLevel = level;
-        if (session != null) {
-            session.self.requireFeatureLevel(level);
-            peers.connections().forEach(session::refuse);
+        if (transportContext != null) {
+            transportContext.self.requireFeatureLevel(level);
+            peers.connections().forEach(transportContext::refuse);
         }
     }
 
@@ -225,7 +226,7 @@ public final class HttpPeerTransport implements PeerTransport {
         NetClient client = loop.vertx().createNetClient(new NetClientOptions().setConnectTimeout(Peer.CONNECT_MILLIS_MAX));
         CompletableFuture<@Nullable String> reached = new CompletableFuture<>();
         client.connect(there.port(), there.host()).onComplete(opened -> {
-            String reason = opened.failed() ? Dial.words(opened.cause())
+            String reason = opened.failed() ? PeerDial.words(opened.cause())
                     : isOwn(opened.result()) ? "it leads to the node that asks" : null;
             client.close();
             reached.complete(reason);
@@ -241,9 +242,9 @@ public final class HttpPeerTransport implements PeerTransport {
 
     @Override
     public CompletionStage<Void> stop() {
-        if (session != null) {
-            session.stopped = true;
-            session.checks.stop();
+        if (transportContext != null) {
+            transportContext.stopped = true;
+            transportContext.monitor.stop();
         }
         seedAddresses.forEach(SeedAddress::stop);
         List<PeerConnection> closing = peers.connections();
@@ -251,29 +252,29 @@ public final class HttpPeerTransport implements PeerTransport {
         CompletableFuture<Void> done = new CompletableFuture<>();
         Future.join(closing.stream().map(PeerConnection::whenClosed).toList()).onComplete(ignored -> {
             Runnable closed = () -> loop.execute(() -> done.complete(null));
-            if (session == null) {
+            if (transportContext == null) {
                 closed.run();
             } else {
-                session.port.close(closed);
+                transportContext.port.close(closed);
             }
         });
         return done;
     }
 
-    Session session() {
-        if (session == null) {
+    TransportContext transportContext() {
+        if (transportContext == null) {
             throw new IllegalStateException("not started");
         }
-        return session;
+        return transportContext;
     }
 
     private LocalIdentity self() {
-        return session().self;
+        return transportContext().self;
     }
 
     private void logSlow(PeerConnection connection) {
         if (!connection.isClosed()) {
-            session().log.slow(connection);
+            transportContext().log.slow(connection);
         }
     }
 }

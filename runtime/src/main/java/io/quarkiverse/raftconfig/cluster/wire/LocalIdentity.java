@@ -64,21 +64,23 @@ final class LocalIdentity {
      * @param level the newest feature level that it reads
      */
     @Nullable
-    Refusal refusalOf(@Nullable ClusterId other, int level) {
+    HandshakeRefusal refusalOf(@Nullable ClusterId other, int level) {
         if (cluster != null && other != null && !cluster.equals(other)) {
-            return Refusal.OTHER_CLUSTER;
+            return HandshakeRefusal.OTHER_CLUSTER;
         }
-        return level < requiredLevel ? Refusal.FEATURE_LEVEL : null;
+        return level < requiredLevel ? HandshakeRefusal.FEATURE_LEVEL : null;
     }
 
-    /** @param lost as {@link Hello#lost} */
-    Hello hello(@Nullable NodeId to, long lost) {
+    /** @param lost as {@link HandshakeHello#lost} */
+    HandshakeHello hello(@Nullable NodeId to, long lost) {
         long connection = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-        return new Hello(Hello.VERSION, Hello.VERSION, cluster, local.replica(), to, process, connection, lost,
+        return new HandshakeHello(HandshakeHello.VERSION, HandshakeHello.VERSION, cluster, local.replica(), to, process,
+                connection, lost,
                 local.featureLevel(), keys.own());
     }
 
-    Welcome welcome() {
-        return new Welcome(Hello.VERSION, cluster, local.replica(), process, local.featureLevel(), keys.own());
+    HandshakeWelcome welcome() {
+        return new HandshakeWelcome(HandshakeHello.VERSION, cluster, local.replica(), process, local.featureLevel(),
+                keys.own());
     }
 }

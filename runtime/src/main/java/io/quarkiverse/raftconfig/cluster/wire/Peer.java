@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
  * Both ends may dial at the same time. Each accepts the other's connection, and of two connections both use the one that the
  * smaller node id has dialled. The other one is closed later, so that messages in flight on it arrive.
  */
-final class Peer implements Dial.Outcome {
+final class Peer implements PeerDial.Outcome {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".wire.Peer");
 
     private static final int BACKOFF_MILLIS_MIN = 20;
@@ -42,12 +42,12 @@ final class Peer implements Dial.Outcome {
 
     final NodeId id;
 
-    private final Session session;
+    private final TransportContext transportContext;
     private final List<PeerConnection> retired = new ArrayList<>();
     private @Nullable HostAndPort address;
     private @Nullable PeerConnection current;
-    private @Nullable Dial dial;
-    private Loop.@Nullable Timer retry;
+    private @Nullable PeerDial dial;
+    private NodeEventLoop.@Nullable Timer retry;
     private int failures;
     private String reason = "not dialled yet";
     private long lastLost;
@@ -57,8 +57,8 @@ final class Peer implements Dial.Outcome {
     private @Nullable ReplicaId broken;
     private long brokenAtMillis;
 
-    Peer(Session session, NodeId id) {
-        this.session = session;
+    Peer(TransportContext transportContext, NodeId id) {
+        this.transportContext = transportContext;
         this.id = id;
     }
 
@@ -98,7 +98,7 @@ final class Peer implements Dial.Outcome {
     }
 
     /** The peer has dialled, and was refused. */
-    void turnedAway(Refusal refusal) {
+    void turnedAway(HandshakeRefusal refusal) {
         if (current == null) {
             notConnected("refused: it " + refusal.words);
         }
@@ -139,18 +139,18 @@ final class Peer implements Dial.Outcome {
 
     /** @param anew false if this connection only replaces another one */
     private void connected(PeerConnection connection, boolean anew) {
-        session.log.connected(connection, anew);
-        session.self.keys.shown(id, connection.peerKeys);
+        transportContext.log.connected(connection, anew);
+        transportContext.self.keys.shown(id, connection.peerKeys);
         String at = connection.host();
         if (at != null) {
-            session.peers.foundAt(at);
+            transportContext.peers.foundAt(at);
         }
-        ClusterId own = session.self.cluster();
+        ClusterId own = transportContext.self.cluster();
         if (own != null && !own.equals(connection.sentCluster)) {
             connection.sendJoined(own);
         }
         if (anew) {
-            session.listener.connected(connection.peer, connection.peerCluster);
+            transportContext.listener.connected(connection.peer, connection.peerCluster);
         }
     }
 
@@ -169,15 +169,15 @@ final class Peer implements Dial.Outcome {
         }
         current = null;
         lastLost = connection.id;
-        if (session.stopped) {
+        if (transportContext.stopped) {
             return;
         }
         notConnected(why);
         broken = address == null ? null : connection.peer;
-        brokenAtMillis = session.loop.nowMillis();
+        brokenAtMillis = transportContext.loop.nowMillis();
         failures = 0;
         cancelRetry();
-        session.log.disconnected(connection, why);
+        transportContext.log.disconnected(connection, why);
         dialUnlessConnected();
     }
 
@@ -188,40 +188,41 @@ final class Peer implements Dial.Outcome {
 
     /** Whether, of two connections, the one that this node has dialled is used. */
     boolean isPreferredDialledHere() {
-        return session.self.node().compareTo(id) < 0;
+        return transportContext.self.node().compareTo(id) < 0;
     }
 
     private void retire(PeerConnection connection) {
         retired.add(connection);
         // The dialling end closes the connection. If it does not, the other end does.
-        session.loop.schedule(connection.dialledHere ? LINGER_MILLIS : 2 * LINGER_MILLIS,
+        transportContext.loop.schedule(connection.dialledHere ? LINGER_MILLIS : 2 * LINGER_MILLIS,
                 () -> connection.close("another connection is in use"));
     }
 
     private void dialUnlessConnected() {
-        if (session.stopped || address == null || current != null || dial != null || retry != null) {
+        if (transportContext.stopped || address == null || current != null || dial != null || retry != null) {
             return;
         }
-        Dial attempt = new Dial(session, this, session.self.hello(id, lastLost), address,
-                hasJustBroken() ? session.settings.hintMillis() : CONNECT_MILLIS_MAX);
+        PeerDial attempt = new PeerDial(transportContext, this, transportContext.self.hello(id, lastLost), address,
+                hasJustBroken() ? transportContext.settings.hintMillis() : CONNECT_MILLIS_MAX);
         dial = attempt;
         attempt.start();
     }
 
     private boolean hasJustBroken() {
-        return broken != null && session.loop.nowMillis() - brokenAtMillis < session.settings.heartbeatIntervalMillis();
+        return broken != null
+                && transportContext.loop.nowMillis() - brokenAtMillis < transportContext.settings.heartbeatIntervalMillis();
     }
 
     @Override
     public void established(PeerConnection connection) {
         dial = null;
         refusesCopy = false;
-        if (session.peers.selfIsCopy()) {
+        if (transportContext.peers.selfIsCopy()) {
             connection.close("this node is a copy of another");
-            waitAfterRefusal("not taken up: another peer refuses this node, which " + Refusal.SECOND_PROCESS.words);
+            waitAfterRefusal("not taken up: another peer refuses this node, which " + HandshakeRefusal.SECOND_PROCESS.words);
             return;
         }
-        Refusal refusal = connection.peer.node().equals(id) ? refusalOf(connection) : Refusal.OTHER_NODE;
+        HandshakeRefusal refusal = connection.peer.node().equals(id) ? refusalOf(connection) : HandshakeRefusal.OTHER_NODE;
         if (refusal == null) {
             adopt(connection);
         } else {
@@ -232,7 +233,8 @@ final class Peer implements Dial.Outcome {
 
     /** Handles a connection that was dialled by address alone. */
     void found(PeerConnection connection) {
-        Refusal refusal = session.peers.selfIsCopy() ? Refusal.DIALLED_A_COPY : refusalOf(connection);
+        HandshakeRefusal refusal = transportContext.peers.selfIsCopy() ? HandshakeRefusal.DIALLED_A_COPY
+                : refusalOf(connection);
         if (refusal == null) {
             adopt(connection);
         } else {
@@ -241,13 +243,13 @@ final class Peer implements Dial.Outcome {
     }
 
     /** Checks what the other end has sent in its handshake. */
-    private @Nullable Refusal refusalOf(PeerConnection connection) {
-        Refusal refusal = session.self.refusalOf(connection.peerCluster, connection.peerFeatureLevel);
+    private @Nullable HandshakeRefusal refusalOf(PeerConnection connection) {
+        HandshakeRefusal refusal = transportContext.self.refusalOf(connection.peerCluster, connection.peerFeatureLevel);
         if (refusal == null && current != null) {
             refusal = current.refusalOf(connection.peer, connection.peerProcess);
         }
         if (refusal != null) {
-            session.log.refused(id, refusal);
+            transportContext.log.refused(id, refusal);
         }
         return refusal;
     }
@@ -256,7 +258,7 @@ final class Peer implements Dial.Outcome {
         LOG.debugf("Not connected to node %s: %s", id, why);
         if (!why.equals(reason)) {
             reason = why;
-            session.listener.notConnected(id, why);
+            transportContext.listener.notConnected(id, why);
         }
     }
 
@@ -266,15 +268,15 @@ final class Peer implements Dial.Outcome {
     }
 
     @Override
-    public void refused(Refusal refusal) {
+    public void refused(HandshakeRefusal refusal) {
         dial = null;
-        refusesCopy = refusal == Refusal.SECOND_PROCESS;
+        refusesCopy = refusal == HandshakeRefusal.SECOND_PROCESS;
         if (current != null) {
             return;
         }
-        if (refusal != Refusal.ALREADY_CONNECTED) {
+        if (refusal != HandshakeRefusal.ALREADY_CONNECTED) {
             notConnected("it refuses this node, which " + refusal.words);
-            session.log.refusedBy(id.value(), refusal);
+            transportContext.log.refusedBy(id.value(), refusal);
         }
         backOff();
     }
@@ -290,7 +292,7 @@ final class Peer implements Dial.Outcome {
         ReplicaId lost = broken;
         if (lost != null && !accepted) {
             broken = null;
-            session.listener.unreachable(lost);
+            transportContext.listener.unreachable(lost);
             if (current == null) {
                 backOff();
             }
@@ -306,7 +308,7 @@ final class Peer implements Dial.Outcome {
     public void rejected(String why) {
         // A peer that is being stopped may close the connection before it answers.
         if (failures > 1) {
-            session.log.rejected(id.value(), why);
+            transportContext.log.rejected(id.value(), why);
         }
         failed(true, why);
     }
@@ -320,10 +322,10 @@ final class Peer implements Dial.Outcome {
 
     private void waitToDial(int millis) {
         cancelRetry();
-        if (session.stopped || address == null) {
+        if (transportContext.stopped || address == null) {
             return;
         }
-        retry = session.loop.schedule(millis, () -> {
+        retry = transportContext.loop.schedule(millis, () -> {
             retry = null;
             dialUnlessConnected();
         });

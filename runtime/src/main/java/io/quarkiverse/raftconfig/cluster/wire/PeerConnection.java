@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport.AnswerLostException;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport.NotConnectedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
-import io.quarkiverse.raftconfig.cluster.wire.tls.Tls;
+import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.FoundingMessage;
@@ -63,7 +63,7 @@ final class PeerConnection {
     @Nullable
     ClusterId sentCluster;
 
-    private final Session session;
+    private final TransportContext transportContext;
     private final HttpConnection http;
     private final Runnable release;
     private final SendQueue raft;
@@ -79,7 +79,7 @@ final class PeerConnection {
     private boolean closed;
     private Future<Void> whenClosed = Future.succeededFuture();
 
-    private record Waiting(CompletableFuture<PeerResponse> answer, Loop.Timer timeout) {
+    private record Waiting(CompletableFuture<PeerResponse> answer, NodeEventLoop.Timer timeout) {
     }
 
     /**
@@ -87,9 +87,10 @@ final class PeerConnection {
      * @param raftStream where messages to the peer go
      * @param release frees what else belongs to the connection
      */
-    PeerConnection(Session session, HttpConnection http, Runnable release, Hello hello, Welcome welcome, boolean dialledHere,
+    PeerConnection(TransportContext transportContext, HttpConnection http, Runnable release, HandshakeHello hello,
+            HandshakeWelcome welcome, boolean dialledHere,
             WriteStream<Buffer> raftStream) {
-        this.session = session;
+        this.transportContext = transportContext;
         this.http = http;
         this.release = release;
         this.id = hello.connection();
@@ -100,16 +101,16 @@ final class PeerConnection {
         this.peerProcess = dialledHere ? welcome.process() : hello.process();
         this.peerCluster = dialledHere ? welcome.cluster() : hello.cluster();
         this.sentCluster = dialledHere ? hello.cluster() : welcome.cluster();
-        this.certificates = Tls.chain(http.sslSession());
+        this.certificates = TlsContexts.chain(http.sslSession());
         Runnable onWrite = () -> isQuiet = false;
-        this.raft = new SendQueue(session, onWrite);
-        this.requests = new SendQueue(session, onWrite);
-        this.snapshots = new SendQueue(session, onWrite);
+        this.raft = new SendQueue(transportContext, onWrite);
+        this.requests = new SendQueue(transportContext, onWrite);
+        this.snapshots = new SendQueue(transportContext, onWrite);
         raft.attach(raftStream);
-        this.receivedAtMillis = session.loop.nowMillis();
+        this.receivedAtMillis = transportContext.loop.nowMillis();
         this.pingedAtMillis = receivedAtMillis;
         http.pingHandler(ping -> {
-            receivedAtMillis = session.loop.nowMillis();
+            receivedAtMillis = transportContext.loop.nowMillis();
             // HTTP/2 has answered it.
             isQuiet = false;
         });
@@ -133,11 +134,11 @@ final class PeerConnection {
 
     /** Why no other process can connect under this peer's node id while this connection is open; null for the same process. */
     @Nullable
-    Refusal refusalOf(ReplicaId other, long process) {
+    HandshakeRefusal refusalOf(ReplicaId other, long process) {
         if (!other.equals(peer)) {
-            return Refusal.DUPLICATE_NODE_ID;
+            return HandshakeRefusal.DUPLICATE_NODE_ID;
         }
-        return process == peerProcess ? null : Refusal.SECOND_PROCESS;
+        return process == peerProcess ? null : HandshakeRefusal.SECOND_PROCESS;
     }
 
     long receivedAtMillis() {
@@ -193,7 +194,7 @@ final class PeerConnection {
             return CompletableFuture.failedFuture(new NotConnectedException(peer.node()));
         }
         CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
-        Loop.Timer timeout = session.loop.schedule(Math.max(1, timeoutMillis), () -> {
+        NodeEventLoop.Timer timeout = transportContext.loop.schedule(Math.max(1, timeoutMillis), () -> {
             waiting.remove(correlation);
             answer.completeExceptionally(new AnswerLostException(peer.node(), "none came within " + timeoutMillis + " ms"));
         });
@@ -206,18 +207,18 @@ final class PeerConnection {
         if (closed) {
             return;
         }
-        receivedAtMillis = session.loop.nowMillis();
+        receivedAtMillis = transportContext.loop.nowMillis();
         try {
             reader.read(bytes.getBytes());
         } catch (UnknownFormatException e) {
             close("it sent what only a later version can read: " + e.getMessage());
-            session.unreadable(this, e);
+            transportContext.unreadable(this, e);
         } catch (MalformedException e) {
             close("it sent bytes that are not of the protocol: " + e.getMessage());
         } catch (RuntimeException | Error e) {
             // The rest of the chunk is lost, so the next frame can't be found.
             close("this node failed at a message of it");
-            session.failed(this, e);
+            transportContext.failed(this, e);
             throw e;
         }
     }
@@ -228,22 +229,22 @@ final class PeerConnection {
         }
         switch (kind) {
             case RAFT -> {
-                Message read = MessageCodec.read(message, peer, session.self.replica());
+                Message read = MessageCodec.read(message, peer, transportContext.self.replica());
                 if (read != null) {
-                    session.listener.received(read);
-                    session.checks.received();
+                    transportContext.listener.received(read);
+                    transportContext.monitor.received();
                 }
             }
             case FOUNDING -> {
                 FoundingMessage read = MessageCodec.readFounding(message);
                 if (read != null) {
-                    session.listener.received(peer, read);
+                    transportContext.listener.received(peer, read);
                 }
             }
             case JOINED -> {
                 peerCluster = FieldCodec.readClusterId(message);
-                if (!session.refuse(this) && this == session.peers.connection(peer.node())) {
-                    session.listener.connected(peer, peerCluster);
+                if (!transportContext.refuse(this) && this == transportContext.peers.connection(peer.node())) {
+                    transportContext.listener.connected(peer, peerCluster);
                 }
             }
             case REQUEST -> onRequest(message.i64(), message);
@@ -256,16 +257,17 @@ final class PeerConnection {
         PeerRequest request = PeerRequestCodec.readRequest(message);
         if (request == null) {
             respond(correlation, new PeerResponse.Failed(RequestFailure.NO_LEADER,
-                    "node " + session.self.node() + " does not know this kind of request"));
+                    "node " + transportContext.self.node() + " does not know this kind of request"));
             return;
         }
         if (unanswered >= UNANSWERED_MAX) {
             respond(correlation, new PeerResponse.Failed(RequestFailure.TOO_MANY_REQUESTS,
-                    "node " + session.self.node() + " has " + unanswered + " requests of node " + peer.node() + " to answer"));
+                    "node " + transportContext.self.node() + " has " + unanswered + " requests of node " + peer.node()
+                            + " to answer"));
             return;
         }
         unanswered++;
-        session.listener.requested(peer, request).whenComplete((response, failure) -> onLoop(() -> {
+        transportContext.listener.requested(peer, request).whenComplete((response, failure) -> onLoop(() -> {
             unanswered--;
             respond(correlation, failure == null ? response : failed(failure));
         }));
@@ -273,16 +275,17 @@ final class PeerConnection {
 
     private PeerResponse failed(Throwable failure) {
         LOG.debugf(failure, "A request of node %s failed", peer.node());
-        return new PeerResponse.Failed(RequestFailure.OUTCOME_UNKNOWN, "node " + session.self.node() + " failed at it");
+        return new PeerResponse.Failed(RequestFailure.OUTCOME_UNKNOWN,
+                "node " + transportContext.self.node() + " failed at it");
     }
 
     private void respond(long correlation, PeerResponse response) {
         ByteWriter out = new ByteWriter();
         out.i64(correlation);
         PeerRequestCodec.write(out, response);
-        if (out.size() > Frames.MESSAGE_BYTES_MAX) {
+        if (out.size() > FrameFormat.MESSAGE_BYTES_MAX) {
             respond(correlation, new PeerResponse.Failed(RequestFailure.OUTCOME_UNKNOWN,
-                    "the answer of node " + session.self.node() + " is too large for a message"));
+                    "the answer of node " + transportContext.self.node() + " is too large for a message"));
         } else if (!requests.offer(FrameKind.RESPONSE, out, SendQueue.Lane.BULK)) {
             LOG.debugf("A response to node %s was dropped: it does not read", peer.node());
         }
@@ -304,10 +307,10 @@ final class PeerConnection {
     }
 
     private void onLoop(Runnable task) {
-        if (session.loop.isCurrent()) {
+        if (transportContext.loop.isCurrent()) {
             task.run();
         } else {
-            session.loop.execute(task);
+            transportContext.loop.execute(task);
         }
     }
 
@@ -324,9 +327,9 @@ final class PeerConnection {
 
     /** @param alive runs if the peer answers */
     void ping(Runnable alive) {
-        pingedAtMillis = session.loop.nowMillis();
+        pingedAtMillis = transportContext.loop.nowMillis();
         http.ping(Buffer.buffer(new byte[PING_BYTES])).onSuccess(pong -> {
-            receivedAtMillis = session.loop.nowMillis();
+            receivedAtMillis = transportContext.loop.nowMillis();
             alive.run();
         });
     }
@@ -348,6 +351,6 @@ final class PeerConnection {
             waiter.timeout().cancel();
             waiter.answer().completeExceptionally(new AnswerLostException(peer.node(), reason));
         }
-        session.peers.closed(this, reason);
+        transportContext.peers.closed(this, reason);
     }
 }

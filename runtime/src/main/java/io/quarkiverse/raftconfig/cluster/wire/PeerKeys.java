@@ -39,7 +39,7 @@ public final class PeerKeys {
         shown.put(node, keys);
     }
 
-    /** At the end of a {@link Hello} or {@link Welcome}. */
+    /** At the end of a {@link HandshakeHello} or {@link HandshakeWelcome}. */
     static void write(ByteWriter out, List<Integer> keys) {
         out.u8(keys.size());
         keys.forEach(out::i32);

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.wire.tls.Tls;
+import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
@@ -24,29 +24,32 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 
 /**
- * The port for peers. It accepts a connection whose handshake is complete in time and passes the {@link Admission}. All others
+ * The port for peers. It accepts a connection whose handshake is complete in time and passes the {@link PeerAdmission}. All
+ * others
  * are closed without an answer; only a peer that has sent its hello gets the code of the refusal.
  */
 final class PeerPort {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".wire.PeerPort");
 
-    private final Session session;
-    private final Admission admission;
+    private final TransportContext transportContext;
+    private final PeerAdmission admission;
     private final IdentityHashMap<HttpConnection, Arrival> arrivals = new IdentityHashMap<>();
-    private @Nullable GuardedServer server;
+    private @Nullable HandshakeLimitedServer server;
 
-    PeerPort(Session session) {
-        this.session = session;
-        this.admission = new Admission(session);
+    PeerPort(TransportContext transportContext) {
+        this.transportContext = transportContext;
+        this.admission = new PeerAdmission(transportContext);
     }
 
     /** @return the open port; fails with a message for the operator */
     CompletionStage<Integer> open() {
-        WireSettings settings = session.settings;
-        Guard guard = new Guard(session.loop, settings.strangersMax(), settings.handshakeMillisMax(), session.tls,
-                new UnidentifiedConnectionLog(session.self.node(), "peer port", "peer.port", problem -> problem),
-                session.peers::isHost);
-        GuardedServer listening = new GuardedServer(session.loop, HttpOptions.server(settings), guard);
+        WireSettings settings = transportContext.settings;
+        HandshakeLimiter limiter = new HandshakeLimiter(transportContext.loop, settings.strangersMax(),
+                settings.handshakeMillisMax(), transportContext.tls,
+                new UnidentifiedConnectionLog(transportContext.self.node(), "peer port", "peer.port", problem -> problem),
+                transportContext.peers::isHost);
+        HandshakeLimitedServer listening = new HandshakeLimitedServer(transportContext.loop, HttpOptions.server(settings),
+                limiter);
         server = listening;
         return listening.listen(this::arrived, this::requested).map(HttpServer::actualPort).recover(failure -> {
             server = null;
@@ -148,21 +151,21 @@ final class PeerPort {
             } else if (kind != FrameKind.HELLO) {
                 throw new MalformedException("a " + kind + " before the handshake");
             } else if (!refused && raft != null) {
-                hello(raft, Hello.decode(message));
+                hello(raft, HandshakeHello.decode(message));
             }
         }
 
-        private void hello(HttpServerRequest stream, Hello hello) {
-            if (session.stopped) {
+        private void hello(HttpServerRequest stream, HandshakeHello hello) {
+            if (transportContext.stopped) {
                 cutOff("this node stops");
                 return;
             }
             NodeId from = hello.from().node();
-            String problem = session.problem(Tls.chain(http.sslSession()), from);
-            Refusal refusal = admission.refusalOf(hello, problem);
+            String problem = transportContext.problem(TlsContexts.chain(http.sslSession()), from);
+            HandshakeRefusal refusal = admission.refusalOf(hello, problem);
             if (refusal != null) {
                 refused = true;
-                byte[] frame = Frames.whole(FrameKind.REFUSED, new byte[] { (byte) refusal.code });
+                byte[] frame = FrameFormat.whole(FrameKind.REFUSED, new byte[] { (byte) refusal.code });
                 String reason = from + " " + (problem == null ? refusal.words : problem);
                 stream.response().write(Buffer.buffer(frame)).onComplete(ignored -> cutOff(reason));
                 return;
@@ -170,15 +173,16 @@ final class PeerPort {
             if (server != null) {
                 server.admitted(http.remoteAddress());
             }
-            Welcome welcome = session.self.welcome();
-            stream.response().write(Buffer.buffer(Frames.whole(FrameKind.WELCOME, welcome.encode())));
-            PeerConnection established = new PeerConnection(session, http, () -> arrivals.remove(http), hello, welcome, false,
+            HandshakeWelcome welcome = transportContext.self.welcome();
+            stream.response().write(Buffer.buffer(FrameFormat.whole(FrameKind.WELCOME, welcome.encode())));
+            PeerConnection established = new PeerConnection(transportContext, http, () -> arrivals.remove(http), hello, welcome,
+                    false,
                     stream.response());
             connection = established;
-            if (from.equals(session.self.node())) {
+            if (from.equals(transportContext.self.node())) {
                 established.close("it is this node itself");
             } else {
-                session.peers.get(from).adopt(established);
+                transportContext.peers.get(from).adopt(established);
             }
         }
 

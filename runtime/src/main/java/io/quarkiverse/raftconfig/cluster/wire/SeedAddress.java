@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.cluster.wire;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 
@@ -10,25 +10,26 @@ import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
  * An address where some node of the cluster should answer. The handshake shows which one: the connection then belongs to
  * that {@link Peer}. When it breaks, this address is dialled again.
  */
-final class SeedAddress implements Dial.Outcome {
+final class SeedAddress implements PeerDial.Outcome {
     private static final int PAUSE_MILLIS = 500;
 
-    private final Session session;
+    private final TransportContext transportContext;
     private final HostAndPort address;
-    private @Nullable Dial dial;
+    private @Nullable PeerDial dial;
     private @Nullable NodeId found;
-    private Loop.@Nullable Timer timer;
+    private NodeEventLoop.@Nullable Timer timer;
     private boolean stopped;
 
-    SeedAddress(Session session, HostAndPort address) {
-        this.session = session;
+    SeedAddress(TransportContext transportContext, HostAndPort address) {
+        this.transportContext = transportContext;
         this.address = address;
     }
 
     void connect() {
-        boolean isConnected = found != null && (found.equals(session.self.node()) || session.peers.connection(found) != null);
+        boolean isConnected = found != null
+                && (found.equals(transportContext.self.node()) || transportContext.peers.connection(found) != null);
         if (!stopped && dial == null && !isConnected) {
-            dial = new Dial(session, this, session.self.hello(null, 0), address, Peer.CONNECT_MILLIS_MAX);
+            dial = new PeerDial(transportContext, this, transportContext.self.hello(null, 0), address, Peer.CONNECT_MILLIS_MAX);
             dial.start();
         } else {
             retryLater();
@@ -48,7 +49,7 @@ final class SeedAddress implements Dial.Outcome {
     private void retryLater() {
         dial = null;
         if (!stopped) {
-            timer = session.loop.schedule(PAUSE_MILLIS, this::connect);
+            timer = transportContext.loop.schedule(PAUSE_MILLIS, this::connect);
         }
     }
 
@@ -57,25 +58,25 @@ final class SeedAddress implements Dial.Outcome {
         NodeId id = connection.peer.node();
         found = id;
         retryLater();
-        if (id.equals(session.self.node())) {
+        if (id.equals(transportContext.self.node())) {
             connection.close("it is this node itself");
         } else {
-            session.peers.get(id).found(connection);
+            transportContext.peers.get(id).found(connection);
         }
     }
 
     @Override
-    public void refused(Refusal refusal) {
+    public void refused(HandshakeRefusal refusal) {
         retryLater();
-        if (refusal != Refusal.ALREADY_CONNECTED) {
-            session.log.refusedBy(address.toString(), refusal);
+        if (refusal != HandshakeRefusal.ALREADY_CONNECTED) {
+            transportContext.log.refusedBy(address.toString(), refusal);
         }
     }
 
     @Override
     public void rejected(String reason) {
         retryLater();
-        session.log.rejected(address.toString(), reason);
+        transportContext.log.rejected(address.toString(), reason);
     }
 
     @Override

@@ -38,11 +38,11 @@ final class SendQueue {
     private boolean closed;
 
     /** @param onWrite runs whenever messages are handed to HTTP/2 */
-    SendQueue(Session session, Runnable onWrite) {
-        this.loop = session.loop;
+    SendQueue(TransportContext transportContext, Runnable onWrite) {
+        this.loop = transportContext.loop;
         this.onWrite = onWrite;
         this.urgent = new Waiting(URGENT_BYTES_MAX);
-        this.bulk = new Waiting(session.settings.waitingBytesMax());
+        this.bulk = new Waiting(transportContext.settings.waitingBytesMax());
     }
 
     /** Sends the messages that were offered before, and all later ones, on {@code stream}. */
@@ -58,7 +58,7 @@ final class SendQueue {
      */
     boolean offer(FrameKind kind, ByteWriter message, Lane lane) {
         // Only one message can be sent in parts at a time, so long messages have one lane.
-        boolean overtakes = lane == Lane.URGENT && message.size() <= Frames.PAYLOAD_BYTES_MAX;
+        boolean overtakes = lane == Lane.URGENT && message.size() <= FrameFormat.PAYLOAD_BYTES_MAX;
         if (closed || !(overtakes ? urgent : bulk).offer(kind, message)) {
             return false;
         }
@@ -88,7 +88,7 @@ final class SendQueue {
     private void flush() {
         flushDue = false;
         while (stream != null && waitingBytes() > 0 && handedBytes < HANDED_BYTES_MAX) {
-            Buffer buffer = Buffer.buffer((int) Math.min(waitingBytes(), WRITE_BYTES_MAX + Frames.FRAME_BYTES_MAX));
+            Buffer buffer = Buffer.buffer((int) Math.min(waitingBytes(), WRITE_BYTES_MAX + FrameFormat.FRAME_BYTES_MAX));
             urgent.moveTo(buffer);
             bulk.moveTo(buffer);
             int length = buffer.length();
@@ -117,7 +117,7 @@ final class SendQueue {
             if (bytes > 0 && bytes + message.size() > bytesMax) {
                 return false;
             }
-            bytes += Frames.add(frames, kind, message.array(), message.size());
+            bytes += FrameFormat.add(frames, kind, message.array(), message.size());
             return true;
         }
 

@@ -30,7 +30,7 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
-import io.quarkiverse.raftconfig.cluster.wire.tls.Tls;
+import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFailure;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -67,7 +67,7 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
     private static final int CHECKS = 3;
 
     private final Channel channel;
-    private final @Nullable Tls tls;
+    private final @Nullable TlsContexts tls;
     private final Owner owner;
     private boolean isEstablished;
     /** These five are known once the link is established. */
@@ -83,7 +83,7 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
     private @Nullable String reason;
     private @Nullable Throwable cause;
 
-    private TcpFeedLink(Channel channel, @Nullable Tls tls, Owner owner) {
+    private TcpFeedLink(Channel channel, @Nullable TlsContexts tls, Owner owner) {
         this.channel = channel;
         this.tls = tls;
         this.owner = owner;
@@ -94,7 +94,7 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
      *
      * @param tls null if the channel is in plain text
      */
-    static TcpFeedLink begin(Channel channel, @Nullable Tls tls, int silenceMillisMax, Owner owner) {
+    static TcpFeedLink begin(Channel channel, @Nullable TlsContexts tls, int silenceMillisMax, Owner owner) {
         // Before TLS: what counts is whether the system takes the bytes, not whether they are encrypted.
         channel.pipeline().addFirst(new IdleStateHandler(true, silenceMillisMax, silenceMillisMax / CHECKS, 0,
                 TimeUnit.MILLISECONDS));
@@ -136,7 +136,7 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
         }
         isEstablished = true;
         SslHandler encrypted = channel.pipeline().get(SslHandler.class);
-        X509Certificate[] chain = encrypted == null ? null : Tls.chain(encrypted.engine().getSession());
+        X509Certificate[] chain = encrypted == null ? null : TlsContexts.chain(encrypted.engine().getSession());
         List<String> names = chain == null ? List.of() : PeerCredentials.dnsNames(chain[0]);
         name = names.size() == 1 && NodeId.isValid(names.get(0)) ? names.get(0) : null;
         host = ((InetSocketAddress) channel.remoteAddress()).getAddress().getHostAddress();

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
-import io.quarkiverse.raftconfig.cluster.wire.tls.Tls;
+import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
@@ -40,8 +40,8 @@ public final class TcpFeedTransport implements FeedTransport {
 
     private final VertxLoop loop;
     private final FeedSettings settings;
-    private final @Nullable Tls tls;
-    private final Guard guard;
+    private final @Nullable TlsContexts tls;
+    private final HandshakeLimiter limiter;
     private final Function<InetSocketAddress, Future<List<InetSocketAddress>>> resolver;
     /** The port and all connections. Those that come after {@link #close} are closed at once. */
     private final ChannelGroup channels;
@@ -61,9 +61,9 @@ public final class TcpFeedTransport implements FeedTransport {
             Function<InetSocketAddress, Future<List<InetSocketAddress>>> resolver) {
         this.loop = loop;
         this.settings = settings;
-        this.tls = Tls.of(security, TcpFeedLink.PROTOCOL);
+        this.tls = TlsContexts.of(security, TcpFeedLink.PROTOCOL);
         // Followers come from anywhere.
-        this.guard = new Guard(loop, settings.strangersMax(), settings.handshakeMillisMax(), tls,
+        this.limiter = new HandshakeLimiter(loop, settings.strangersMax(), settings.handshakeMillisMax(), tls,
                 new UnidentifiedConnectionLog(self, "followers' port", "followers.port", FeedDial::withAdviceOnTokens),
                 host -> false);
         this.resolver = resolver;
@@ -80,7 +80,7 @@ public final class TcpFeedTransport implements FeedTransport {
                     @Override
                     protected void initChannel(Channel channel) {
                         channels.add(channel);
-                        guard.accept(channel, () -> begin(channel, accepted));
+                        limiter.accept(channel, () -> begin(channel, accepted));
                     }
                 });
         // Without the brackets of IPv6.
@@ -111,7 +111,7 @@ public final class TcpFeedTransport implements FeedTransport {
         TcpFeedLink.begin(channel, tls, settings.silenceMillisMax(), new TcpFeedLink.Owner() {
             @Override
             public void established(TcpFeedLink link) {
-                guard.admitted(remote);
+                limiter.admitted(remote);
                 accepted.accept(link);
             }
 
@@ -140,7 +140,7 @@ public final class TcpFeedTransport implements FeedTransport {
 
     @Override
     public CompletionStage<Void> close() {
-        guard.stop();
+        limiter.stop();
         CompletableFuture<Void> closed = new CompletableFuture<>();
         channels.close().addListener(done -> closed.complete(null));
         return closed;

@@ -15,10 +15,10 @@ import org.jboss.logging.Logger;
 import io.netty.channel.EventLoop;
 import io.netty.resolver.AddressResolver;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
-import io.quarkiverse.raftconfig.generation.Generation;
-import io.quarkiverse.raftconfig.generation.NamedThreads;
-import io.quarkiverse.raftconfig.generation.OwnVertx;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.compat.DedicatedVertx;
+import io.quarkiverse.raftconfig.compat.NamedThreadFactory;
+import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -38,7 +38,7 @@ import io.vertx.core.net.SocketAddress;
  * All threads are daemons, and {@link #close} waits for their end, at most 10 seconds for each. A later task is rejected with a
  * {@link RejectedExecutionException}.
  */
-public final class VertxLoop implements Loop, AutoCloseable {
+public final class VertxLoop implements NodeEventLoop, AutoCloseable {
     public static final String THREAD_NAME = "raft-config-loop";
 
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".wire.VertxLoop");
@@ -47,8 +47,8 @@ public final class VertxLoop implements Loop, AutoCloseable {
     /** Vert.x documents milliseconds, but counts nanoseconds (4.5.31). */
     private static final int HOSTS_FILE_REFRESH_NANOS = 1_000_000_000;
 
-    private final NamedThreads threads;
-    private final OwnVertx own;
+    private final NamedThreadFactory threads;
+    private final DedicatedVertx dedicated;
     private final Vertx vertx;
     private final Context context;
     private final Thread thread;
@@ -65,9 +65,9 @@ public final class VertxLoop implements Loop, AutoCloseable {
     /** @param threadName of the event loop */
     public VertxLoop(String threadName, TimeLimits limits) {
         this.limits = limits;
-        threads = new NamedThreads(threadName);
-        own = Generation.CURRENT.startVertx(options(), threads);
-        vertx = own.vertx();
+        threads = new NamedThreadFactory(threadName);
+        dedicated = QuarkusCompat.CURRENT.startVertx(options(), threads);
+        vertx = dedicated.vertx();
         // A failed task must not end the loop.
         vertx.exceptionHandler(failure -> LOG.error("A task on the loop failed", failure));
         context = vertx.getOrCreateContext();
@@ -95,31 +95,31 @@ public final class VertxLoop implements Loop, AutoCloseable {
     }
 
     EventLoop netty() {
-        return own.eventLoop();
+        return dedicated.eventLoop();
     }
 
     /** A client for one connection. */
     HttpClient client(HttpClientOptions options) {
-        return own.client(options, HttpOptions.oneConnection());
+        return dedicated.client(options, HttpOptions.oneConnection());
     }
 
-    /** See {@link OwnVertx#requestTo}. */
+    /** See {@link DedicatedVertx#requestTo}. */
     RequestOptions requestTo(SocketAddress server) {
-        return own.requestTo(server);
+        return dedicated.requestTo(server);
     }
 
     AddressResolver<InetSocketAddress> names() {
-        return own.names().getResolver(netty());
+        return dedicated.names().getResolver(netty());
     }
 
     /** Lets {@code door} decide when a connection to a port of this loop begins to speak its protocol. */
-    void guard(OwnVertx.Door door) {
-        own.guard(door);
+    void guard(DedicatedVertx.Door door) {
+        dedicated.guard(door);
     }
 
     /** For TLS handshakes. */
     Executor worker() {
-        return own.worker();
+        return dedicated.worker();
     }
 
     public boolean isCurrent() {
@@ -133,7 +133,7 @@ public final class VertxLoop implements Loop, AutoCloseable {
 
     @Override
     public Timer schedule(long delayMillis, Runnable task) {
-        Runnable onLoop = () -> own.dispatch(task);
+        Runnable onLoop = () -> dedicated.dispatch(task);
         // Netty's own timers, which any thread can cancel. With those of Vert.x, no task may get timer 0: an HTTP client without
         // a pool cleaner cancels that when it is closed (4.5.25).
         Future<?> scheduled = delayMillis <= 0 ? netty().submit(onLoop)

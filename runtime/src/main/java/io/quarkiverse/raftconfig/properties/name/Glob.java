@@ -5,10 +5,10 @@ final class Glob {
     private final String pattern;
 
     Glob(String pattern) {
-        this.pattern = Name.of(pattern).bare();
+        this.pattern = ParsedName.of(pattern).bare();
     }
 
-    /** @param bare as {@link Name#bare} returns it */
+    /** @param bare as {@link ParsedName#bare} returns it */
     boolean matches(String bare) {
         int at = 0;
         int in = 0;

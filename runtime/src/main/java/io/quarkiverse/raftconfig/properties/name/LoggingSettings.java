@@ -12,7 +12,7 @@ public final class LoggingSettings {
     }
 
     public static boolean include(String name) {
-        return name.contains("log") && NAME.matcher(Name.of(name).bare()).matches();
+        return name.contains("log") && NAME.matcher(ParsedName.of(name).bare()).matches();
     }
 
     /** Whether {@code name} can turn off a handler, and with it the audit log. */

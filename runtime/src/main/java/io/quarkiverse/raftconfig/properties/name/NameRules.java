@@ -63,9 +63,9 @@ public final class NameRules {
     private volatile RestrictedNames triedFirst;
     private volatile RestrictedNames approved;
     /** The names to which settings of logging refer. */
-    private volatile ListedNames logging = ListedNames.NONE;
+    private volatile NameListMatcher logging = NameListMatcher.NONE;
     /** The names that the beans of the application's login read, and those to which they or libraries refer. */
-    private volatile ListedNames login = ListedNames.NONE;
+    private volatile NameListMatcher login = NameListMatcher.NONE;
     private final DeclaredNames declared;
     /** By bare name, the setting that refers to it. */
     private final Map<String, String> references = new ConcurrentHashMap<>();
@@ -75,7 +75,7 @@ public final class NameRules {
     }
 
     private static Predicate<String> anyOf(List<Glob> globs) {
-        return name -> matches(globs, Name.of(name).bare());
+        return name -> matches(globs, ParsedName.of(name).bare());
     }
 
     /** Without names that must be tried or approved. */
@@ -124,7 +124,7 @@ public final class NameRules {
     }
 
     public boolean isProtected(String name) {
-        return isGuarded(name) && !LogLevel.isSetBy(name);
+        return isGuarded(name) && !LogLevelNames.isSetBy(name);
     }
 
     /** Whether the application can get a stored value of {@code name}, if only from an own property. */
@@ -134,25 +134,25 @@ public final class NameRules {
 
     /** Whether {@code name} can only be stored for an application that opens it. Earlier versions could not store it. */
     public boolean needsOpening(String name) {
-        String bare = Name.of(name).bare();
-        return matches(DEFAULT_PROTECTED, bare) && !matches(permitted, bare) && !LogLevel.isSetBy(name)
+        String bare = ParsedName.of(name).bare();
+        return matches(DEFAULT_PROTECTED, bare) && !matches(permitted, bare) && !LogLevelNames.isSetBy(name)
                 && !StorableSettings.haveFormOf(name) && (matches(protectedNames, bare) || matches(SECURITY, bare));
     }
 
     /** Whether it is protected as a TLS or SASL setting that an extension passes to its library. */
     public boolean isProtectedForLibrary(String name) {
-        return SecuritySettings.isSecurityOfLibrary(Name.of(name).withoutProfile()) && isProtected(name);
+        return SecuritySettings.isSecurityOfLibrary(ParsedName.of(name).withoutProfile()) && isProtected(name);
     }
 
     /** Whether only administrators may change {@code name}: it concerns logging, the login, or the library of an extension. */
     public boolean isForAdministrators(String name) {
-        String bare = Name.of(name).bare();
+        String bare = ParsedName.of(name).bare();
         return isOfLogging(name) || (((isListed(login, name) && !isPermitted(bare))
                 || isOfLibrary(name)) && !isGuarded(name));
     }
 
     private boolean isOfLibrary(String name) {
-        String bare = Name.of(name).bare();
+        String bare = ParsedName.of(name).bare();
         return SecuritySettings.isPassedToLibrary(bare) && !matches(permitted, bare);
     }
 
@@ -163,8 +163,8 @@ public final class NameRules {
 
     /** Whether {@code name} is a log level that would be protected otherwise, or a setting of logging refers to it. */
     public boolean isOfLogging(String name) {
-        return LogLevel.isSetBy(name) ? isGuarded(name)
-                : isListed(logging, name) && !isGuarded(name) && !isPermitted(Name.of(name).bare());
+        return LogLevelNames.isSetBy(name) ? isGuarded(name)
+                : isListed(logging, name) && !isGuarded(name) && !isPermitted(ParsedName.of(name).bare());
     }
 
     /**
@@ -172,7 +172,7 @@ public final class NameRules {
      * operator has not protected it. Each application that does not have this setting still ignores the value.
      */
     public boolean isStorableForOthers(String name) {
-        String bare = Name.of(name).bare();
+        String bare = ParsedName.of(name).bare();
         boolean isSetting = StorableSettings.haveFormOf(name) ? !SecuritySettings.include(bare)
                 : needsOpening(name) && SecuritySettings.mayBeOpened(name);
         return isSetting && referringSetting(name) == null
@@ -180,7 +180,7 @@ public final class NameRules {
     }
 
     private boolean isGuarded(String name) {
-        String bare = Name.of(name).bare();
+        String bare = ParsedName.of(name).bare();
         if (matches(OWN, bare)) {
             return true;
         }
@@ -190,7 +190,7 @@ public final class NameRules {
         List<List<String>> reached = reachedBy(name);
         // The name of a REST client or of a header may look like a setting of security. Then it counts as one.
         if (!reached.isEmpty() && reached.stream().flatMap(List::stream)
-                .noneMatch(it -> SecuritySettings.include(Name.of(it).withoutProfile()))) {
+                .noneMatch(it -> SecuritySettings.include(ParsedName.of(it).withoutProfile()))) {
             return referringSetting(name) != null
                     || (!isPermitted(bare) && reached.stream().anyMatch(this::isProtectedOnRequest));
         } else if (matches(SECURITY, bare) || SecuritySettings.isSecurityOfLibrary(bare)) {
@@ -204,7 +204,7 @@ public final class NameRules {
      * {@code quarkus.*,!quarkus.rest-client.bank.*} permits the client, though its other names begin with {@code quarkus.} too.
      */
     private boolean isProtectedOnRequest(List<String> namesOfSetting) {
-        List<String> bare = namesOfSetting.stream().map(it -> Name.of(it).bare()).toList();
+        List<String> bare = namesOfSetting.stream().map(it -> ParsedName.of(it).bare()).toList();
         return bare.stream().noneMatch(this::isPermitted)
                 && protectedOnRequest.stream().map(glob -> bare.stream().filter(glob::matches).toList())
                         .anyMatch(matched -> !matched.isEmpty() && matched.stream().noneMatch(it -> matches(permitted, it)));
@@ -222,7 +222,7 @@ public final class NameRules {
         return reachedBy(name).stream().filter(it -> it.contains(name)).flatMap(List::stream).toList();
     }
 
-    private boolean isListed(ListedNames listed, String name) {
+    private boolean isListed(NameListMatcher listed, String name) {
         return listed.include(name) || (declared.settings() != null && !listed.listed().isEmpty()
                 && reachedBy(name).stream().flatMap(List::stream).anyMatch(listed::include));
     }
@@ -245,7 +245,7 @@ public final class NameRules {
 
     /** From now on, {@code names} are protected, unless they are permitted one by one: {@code setting} refers to them. */
     public void protectReferences(String setting, Collection<String> names) {
-        names.forEach(it -> references.putIfAbsent(Name.of(it).bare(), SecuritySettings.shown(setting)));
+        names.forEach(it -> references.putIfAbsent(ParsedName.of(it).bare(), SecuritySettings.shown(setting)));
     }
 
     /** The globs of {@code names.trial}, {@code names.approval} and the login, and the names to which these settings refer. */
@@ -288,15 +288,15 @@ public final class NameRules {
             return null;
         }
         String setting = referringToName(name);
-        return setting != null || declared.settings() == null || isPermitted(Name.of(name).bare()) ? setting
+        return setting != null || declared.settings() == null || isPermitted(ParsedName.of(name).bare()) ? setting
                 : reachedBy(name).stream().flatMap(List::stream).map(this::referringToName).filter(Objects::nonNull).findFirst()
                         .orElse(null);
     }
 
     private @Nullable String referringToName(String name) {
-        String bare = Name.of(name).bare();
+        String bare = ParsedName.of(name).bare();
         String setting = references.get(bare);
-        for (String list : Name.of(bare).beforeBrackets()) {
+        for (String list : ParsedName.of(bare).beforeBrackets()) {
             setting = setting == null ? references.get(list) : setting;
         }
         return setting == null || isPermitted(bare) ? null : setting;
@@ -304,8 +304,8 @@ public final class NameRules {
 
     /** Whether settings of the application's security may have the replicated value of {@code name}. */
     public boolean mayChangeSecurity(String name) {
-        return !isProtected(name) && (SecuritySettings.include(name) || isPermitted(Name.of(name).bare())
-                || (declared.opened().include(name) && SecuritySettings.isOfCors(Name.of(name).withoutProfile())));
+        return !isProtected(name) && (SecuritySettings.include(name) || isPermitted(ParsedName.of(name).bare())
+                || (declared.opened().include(name) && SecuritySettings.isOfCors(ParsedName.of(name).withoutProfile())));
     }
 
     private boolean isPermitted(String bare) {
@@ -329,21 +329,21 @@ public final class NameRules {
      * @param value null or empty for none
      */
     public boolean isReadableFlag(String name, @Nullable String value) {
-        return secretNames == SECRET && Flags.isName(name) && !declared.secret().test(name)
-                && (value == null || value.isEmpty() || Flags.isValueWithoutText(value));
+        return secretNames == SECRET && FeatureFlags.isName(name) && !declared.secret().test(name)
+                && (value == null || value.isEmpty() || FeatureFlags.isValueWithoutText(value));
     }
 
     /** Only in a setting that needs opening. Other names stay readable, as in earlier versions. */
     public boolean hasPassword(String name, String value) {
-        return (value.indexOf('@') >= 0 || value.indexOf('=') >= 0) && needsOpening(name) && Passwords.areIn(value);
+        return (value.indexOf('@') >= 0 || value.indexOf('=') >= 0) && needsOpening(name) && EmbeddedPasswords.areIn(value);
     }
 
     /** As {@link #isSecret(String)}, for a build that does not declare {@code name} as a secret. */
     public boolean isSecretByName(String name) {
-        String bare = Name.of(name).bare();
-        return matches(OWN_SECRETS, bare) || ClientHeader.hasCredentials(bare)
+        String bare = ParsedName.of(name).bare();
+        return matches(OWN_SECRETS, bare) || RestClientHeaderNames.hasCredentials(bare)
                 || (matches(EXPORTER_HEADERS, bare) && needsOpening(name))
-                || (secretNames.test(name) && !LogLevel.isSetBy(name)
+                || (secretNames.test(name) && !LogLevelNames.isSetBy(name)
                         && (secretNames != SECRET || !declared.plain().test(name)));
     }
 

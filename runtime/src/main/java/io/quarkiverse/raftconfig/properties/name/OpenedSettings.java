@@ -16,13 +16,13 @@ public record OpenedSettings(@Nullable String application, Predicate<String> dec
 
     /** @param name as it is stored */
     boolean include(String name) {
-        Name parsed = Name.of(name);
+        ParsedName parsed = ParsedName.of(name);
         return application != null && application.equals(parsed.profile()) && declared.test(parsed.withoutProfile())
                 && SecuritySettings.mayBeOpened(name);
     }
 
     /** The own property for {@code name}, or {@code name} itself if there are no own properties. */
     String own(String name) {
-        return application == null ? name : Name.withProfile(application, Name.of(name).withoutProfile());
+        return application == null ? name : ParsedName.withProfile(application, ParsedName.of(name).withoutProfile());
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which property names are valid, and how messages show them. {@link Name} has the parts of a name.
+ * Which property names are valid, and how messages show them. {@link ParsedName} has the parts of a name.
  *
  * <pre>
  * name    = [ "%" profile "." ] segment { index } { "." segment { index } }

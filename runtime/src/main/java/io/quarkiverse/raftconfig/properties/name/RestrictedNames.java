@@ -25,24 +25,24 @@ public final class RestrictedNames {
     private static final Pattern BEFORE_PROFILE = Pattern
             .compile("^(?:(?:(?:at|until)(?:\\+|-\\d{8}t\\d{6}z)|proposal-[0-9a-f]{16})[\\w+-]*?--)+");
 
-    private final ListedNames ofAll;
+    private final NameListMatcher ofAll;
     /** By the name of the application, in lower case. */
-    private final Map<String, ListedNames> byApplication;
+    private final Map<String, NameListMatcher> byApplication;
 
-    private RestrictedNames(ListedNames ofAll, Map<String, ListedNames> byApplication) {
+    private RestrictedNames(NameListMatcher ofAll, Map<String, NameListMatcher> byApplication) {
         this.ofAll = ofAll;
         this.byApplication = Map.copyOf(byApplication);
     }
 
     /**
-     * @param ofAll globs, as in {@link ListedNames}
+     * @param ofAll globs, as in {@link NameListMatcher}
      * @param ofApplications globs for which {@link #isOfApplication} holds
      */
     public static RestrictedNames of(List<String> ofAll, List<String> ofApplications) {
-        Map<String, ListedNames> byApplication = ofApplications.stream().collect(Collectors.groupingBy(
-                glob -> Objects.requireNonNull(Name.of(glob).profile()).toLowerCase(Locale.ROOT),
-                Collectors.collectingAndThen(Collectors.toList(), ListedNames::new)));
-        return new RestrictedNames(new ListedNames(ofAll), byApplication);
+        Map<String, NameListMatcher> byApplication = ofApplications.stream().collect(Collectors.groupingBy(
+                glob -> Objects.requireNonNull(ParsedName.of(glob).profile()).toLowerCase(Locale.ROOT),
+                Collectors.collectingAndThen(Collectors.toList(), NameListMatcher::new)));
+        return new RestrictedNames(new NameListMatcher(ofAll), byApplication);
     }
 
     /** Whether {@code glob} has one application in front, and can match a name: {@code %orders.payments.*}. */
@@ -60,13 +60,13 @@ public final class RestrictedNames {
     }
 
     /** The lists that hold for a stored name. */
-    Stream<ListedNames> listsOf(String name) {
+    Stream<NameListMatcher> listsOf(String name) {
         return Stream.concat(Stream.of(ofAll), applicationListsOf(name));
     }
 
     /** As {@link #listsOf}, without the list that ignores profiles. */
-    Stream<ListedNames> applicationListsOf(String name) {
-        String profile = byApplication.isEmpty() ? null : Name.of(name).profile();
+    Stream<NameListMatcher> applicationListsOf(String name) {
+        String profile = byApplication.isEmpty() ? null : ParsedName.of(name).profile();
         if (profile == null) {
             return Stream.empty();
         }
@@ -75,15 +75,15 @@ public final class RestrictedNames {
     }
 
     /** The lists that hold for a deployed setting. Without a profile, it may be that of any application. */
-    Stream<ListedNames> listsOfSetting(String setting) {
-        return Name.of(setting).profile() != null ? listsOf(setting)
+    Stream<NameListMatcher> listsOfSetting(String setting) {
+        return ParsedName.of(setting).profile() != null ? listsOf(setting)
                 : Stream.concat(Stream.of(ofAll), byApplication.values().stream());
     }
 
     /** The same, with {@code more} in each list of {@code setting} that {@code covers} it. */
-    RestrictedNames with(String setting, Predicate<ListedNames> covers, Collection<String> more) {
-        List<ListedNames> covering = listsOfSetting(setting).filter(covers).toList();
-        Map<String, ListedNames> extended = new HashMap<>(byApplication);
+    RestrictedNames with(String setting, Predicate<NameListMatcher> covers, Collection<String> more) {
+        List<NameListMatcher> covering = listsOfSetting(setting).filter(covers).toList();
+        Map<String, NameListMatcher> extended = new HashMap<>(byApplication);
         extended.replaceAll((application, list) -> covering.contains(list) ? list.with(more) : list);
         return new RestrictedNames(covering.contains(ofAll) ? ofAll.with(more) : ofAll, extended);
     }

@@ -41,7 +41,7 @@ final class SecretNames {
     }
 
     static boolean include(String name) {
-        String plain = Name.of(name).unquoted();
+        String plain = ParsedName.of(name).unquoted();
         if (!hasOne(HINTS, plain.toLowerCase(Locale.ROOT))) {
             return false;
         }

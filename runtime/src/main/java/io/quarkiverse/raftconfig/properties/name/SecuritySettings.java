@@ -54,12 +54,12 @@ public final class SecuritySettings {
             return isSecurityOfQuarkus(name);
         }
         return name.startsWith(ROLES_ALLOWED) || isSecurityOfLibrary(name) || (name.contains("/mp-rest/")
-                && REST_CLIENT_GLOBS.stream().anyMatch(it -> it.matches(Name.of(name).bare())));
+                && REST_CLIENT_GLOBS.stream().anyMatch(it -> it.matches(ParsedName.of(name).bare())));
     }
 
     /** Whether an application can open {@code name}, whatever its spelling and profile. Of these settings, only CORS can be. */
     public static boolean mayBeOpened(String name) {
-        String bare = Name.of(name).bare();
+        String bare = ParsedName.of(name).bare();
         String dotted = bare.replace('_', '.');
         return isOfCors(bare) || !(include(bare) || isSecurityOfQuarkus(dotted) || TLS.matcher(dotted).find()
                 || bare.startsWith(ROLES_ALLOWED.toLowerCase(Locale.ROOT)) || LOGIN.matcher(dotted).find()
@@ -67,7 +67,7 @@ public final class SecuritySettings {
     }
 
     public static boolean isOfCors(String name) {
-        return Name.isBelow(CORS, name);
+        return ParsedName.isBelow(CORS, name);
     }
 
     static boolean isPassedToLibrary(String name) {
@@ -85,7 +85,7 @@ public final class SecuritySettings {
         if (!isPassedToLibrary(name)) {
             return false;
         }
-        String bare = Name.of(name).bare().replace('_', '.').replaceFirst("^kafka.", "kafka.");
+        String bare = ParsedName.of(name).bare().replace('_', '.').replaceFirst("^kafka.", "kafka.");
         return isSecurityOfQuarkus(bare) || TLS.matcher(bare).find();
     }
 

@@ -21,7 +21,7 @@ public interface StorableSettings {
 
     /** Whether some build could have {@code name}, whatever its profile. */
     static boolean haveFormOf(String name) {
-        return FORMS.matcher(Name.of(name).withoutProfile()).matches();
+        return FORMS.matcher(ParsedName.of(name).withoutProfile()).matches();
     }
 
     /**
@@ -32,7 +32,7 @@ public interface StorableSettings {
     /** Whether {@code name} belongs to an extension of which some builds have such settings. */
     static boolean couldInclude(String name) {
         return Stream.of("quarkus.rest-client.", "quarkus.datasource.", "quarkus.cache.", "quarkus.fault-tolerance.")
-                .anyMatch(Name.of(name).bare()::startsWith);
+                .anyMatch(ParsedName.of(name).bare()::startsWith);
     }
 
     /**

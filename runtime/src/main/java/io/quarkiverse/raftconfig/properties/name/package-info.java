@@ -1,5 +1,6 @@
 /**
- * Property names: their parts ({@link Name}), what is a valid name, and which names are protected, secret, or must be tried or
+ * Property names: their parts ({@link ParsedName}), what is a valid name, and which names are protected, secret, or must be
+ * tried or
  * approved. Start reading at {@link NameRules}.
  */
 @NullMarked

@@ -15,15 +15,15 @@ import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 public final class Keyring {
     private static final Pattern QUOTED = Pattern.compile("^([\"'])(.*)\\1$", Pattern.DOTALL);
 
-    private final @Nullable ValueKey current;
-    private final Map<Integer, ValueKey> keys;
+    private final @Nullable EncryptionKey current;
+    private final Map<Integer, EncryptionKey> keys;
 
     /**
      * @param current {@code secrets.key}; null for none: then this node encrypts nothing, but can decrypt earlier values
      * @param previous {@code secrets.previous-keys}, the newest first
      */
     public Keyring(@Nullable String current, List<String> previous) {
-        Map<Integer, ValueKey> all = new LinkedHashMap<>();
+        Map<Integer, EncryptionKey> all = new LinkedHashMap<>();
         this.current = current == null ? null : added(current, all);
         previous.forEach(it -> added(it, all));
         this.keys = Collections.unmodifiableMap(all);
@@ -33,12 +33,12 @@ public final class Keyring {
      * Some files for environment variables keep the quotes around a value, so both forms are the same key. The text with quotes
      * is a previous key, because earlier versions encrypted with it.
      */
-    private static ValueKey added(String secret, Map<Integer, ValueKey> keys) {
+    private static EncryptionKey added(String secret, Map<Integer, EncryptionKey> keys) {
         String unquoted = QUOTED.matcher(secret).replaceFirst("$2");
-        ValueKey key = new ValueKey(unquoted);
+        EncryptionKey key = new EncryptionKey(unquoted);
         keys.putIfAbsent(key.id(), key);
         if (!unquoted.equals(secret)) {
-            ValueKey withQuotes = new ValueKey(secret);
+            EncryptionKey withQuotes = new EncryptionKey(secret);
             keys.putIfAbsent(withQuotes.id(), withQuotes);
         }
         return key;
@@ -46,12 +46,12 @@ public final class Keyring {
 
     /** The key for values that are written now; null for none. */
     @Nullable
-    ValueKey current() {
+    EncryptionKey current() {
         return current;
     }
 
     /** The newest first. */
-    List<ValueKey> keys() {
+    List<EncryptionKey> keys() {
         return new ArrayList<>(keys.values());
     }
 
@@ -68,7 +68,7 @@ public final class Keyring {
     @Nullable
     String decrypt(String name, String encrypted) {
         EncryptedValue value = EncryptedValue.parse(encrypted);
-        ValueKey key = value == null ? null : keys.get(value.keyId());
+        EncryptionKey key = value == null ? null : keys.get(value.keyId());
         return value == null || key == null ? null : key.decrypt(name, value);
     }
 

@@ -59,7 +59,7 @@ public record Backup(String clusterId, String nodeId, long revision, long takenA
             String nodeId = in.string();
             long revision = in.number();
             long takenAtMillis = in.number();
-            PublishedState state = ImageCodec.read(new ByteArrayInputStream(in.bytes())).state();
+            PublishedState state = StateImageCodec.read(new ByteArrayInputStream(in.bytes())).state();
             if (state.revision() != revision) {
                 throw new MalformedStateException("a backup of revision " + revision + " with a state of revision "
                         + state.revision());
@@ -82,7 +82,7 @@ public record Backup(String clusterId, String nodeId, long revision, long takenA
     }
 
     private byte[] image() {
-        return StateWriter.toBytes(out -> ImageCodec.write(out, state, null));
+        return StateWriter.toBytes(out -> StateImageCodec.write(out, state, null));
     }
 
     private static int checksum(byte[] bytes, int length) {

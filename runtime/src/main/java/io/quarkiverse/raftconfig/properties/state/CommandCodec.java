@@ -21,9 +21,9 @@ public final class CommandCodec {
         } else if (command instanceof RestorePart part) {
             return StateWriter.toBytes(out -> out.u8(RESTORE_PART).u8(RESTORE_VERSION).string(part.restore).number(part.number)
                     .number(part.parts).number(part.properties).number(part.stateBytes).bytes(part.bytes));
-        } else if (command instanceof InSession inSession) {
-            return StateWriter.toBytes(out -> out.u8(IN_SESSION).u8(SESSION_VERSION).number(inSession.session())
-                    .number(inSession.serial()).number(inSession.begunAfter()).bytes(encode(inSession.write())));
+        } else if (command instanceof SessionCommand sessionCommand) {
+            return StateWriter.toBytes(out -> out.u8(IN_SESSION).u8(SESSION_VERSION).number(sessionCommand.session())
+                    .number(sessionCommand.serial()).number(sessionCommand.begunAfter()).bytes(encode(sessionCommand.write())));
         }
         throw new AssertionError("unhandled command: " + command);
     }
@@ -52,7 +52,7 @@ public final class CommandCodec {
         return switch (type) {
             case RESTORE_PART -> StateReader.read("a part of a restore", bytes, CommandCodec::readPart);
             case ROLLBACK -> StateReader.read("a rollback", bytes, CommandCodec::readRollback);
-            case IN_SESSION -> StateReader.read("a write in a session", bytes, CommandCodec::readInSession);
+            case IN_SESSION -> StateReader.read("a write in a session", bytes, CommandCodec::readSessionCommand);
             default -> TransactionCodec.decode(bytes);
         };
     }
@@ -63,7 +63,7 @@ public final class CommandCodec {
         RestorePart part = new RestorePart(in.string(), in.count(), in.count(), in.count(), in.number(), in.bytes());
         if (part.number == 0) {
             // A replica that could not read the whole must not begin: others could, and would differ from it.
-            ImageCodec.checkVersion(part.bytes);
+            StateImageCodec.checkVersion(part.bytes);
         }
         return part;
     }
@@ -75,7 +75,7 @@ public final class CommandCodec {
                 in.number() - 1, in.number(), in.string());
     }
 
-    private static InSession readInSession(StateReader in) {
+    private static SessionCommand readSessionCommand(StateReader in) {
         in.u8();
         in.version("write in a session", SESSION_VERSION, SESSION_VERSION);
         long session = in.number();
@@ -85,6 +85,6 @@ public final class CommandCodec {
         if (write.length == 0 || write[0] == IN_SESSION || !(decode(write) instanceof StampedCommand stamped)) {
             throw new MalformedStateException("what is in a session is neither a transaction nor a rollback");
         }
-        return new InSession(session, serial, begunAfter, stamped);
+        return new SessionCommand(session, serial, begunAfter, stamped);
     }
 }

@@ -32,11 +32,11 @@ public final class ConfigState {
     private long lastApplied;
     private long timeMillis;
     private PropertyTable table = PropertyTable.EMPTY;
-    private KeyMemory keys = KeyMemory.EMPTY;
-    private SessionMemory sessions = SessionMemory.EMPTY;
+    private IdempotencyTable keys = IdempotencyTable.EMPTY;
+    private SessionTable sessions = SessionTable.EMPTY;
     private History history = History.EMPTY;
     private FormerClusters formerClusters = FormerClusters.NONE;
-    private @Nullable Staging staging;
+    private @Nullable RestoreStaging staging;
     private long historyDroppedAt;
 
     /** The time that the changes of the current command show. */
@@ -61,9 +61,9 @@ public final class ConfigState {
      * @throws MalformedStateException if it did not write this, or a later build did
      */
     public static ConfigState read(InputStream stream) throws IOException {
-        ImageCodec.Content content;
+        StateImageCodec.Content content;
         try {
-            content = ImageCodec.read(stream);
+            content = StateImageCodec.read(stream);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -111,19 +111,19 @@ public final class ConfigState {
     }
 
     private Outcome decide(StampedCommand command) {
-        if (command instanceof InSession inSession) {
-            return changeOnce(inSession);
+        if (command instanceof SessionCommand sessionCommand) {
+            return changeOnce(sessionCommand);
         }
         String key = command.idempotencyKey();
-        return key == null ? change(command) : changeOnce(RememberedResult.Key.of(command, key), command);
+        return key == null ? change(command) : changeOnce(IdempotencyRecord.Key.of(command, key), command);
     }
 
     private Outcome apply(RestorePart part) {
         if (!isFresh()) {
             return new Outcome.NotRestored(Reason.NOT_FRESH);
         }
-        Staging before = staging;
-        Staging now = Staging.after(before, part);
+        RestoreStaging before = staging;
+        RestoreStaging now = RestoreStaging.after(before, part);
         if (now == null) {
             // This part belongs to a restore that another one has replaced. The other one continues.
             return new Outcome.NotRestored(Reason.INTERRUPTED);
@@ -223,8 +223,8 @@ public final class ConfigState {
     /** The whole current state. Immutable, so another thread can write it while this one applies more commands. */
     public Image image() {
         PublishedState state = snapshot();
-        Staging stagingNow = staging;
-        return out -> ImageCodec.write(out, state, stagingNow);
+        RestoreStaging stagingNow = staging;
+        return out -> StateImageCodec.write(out, state, stagingNow);
     }
 
     private PublishedState snapshot() {
@@ -232,9 +232,9 @@ public final class ConfigState {
     }
 
     /** A rejected command is remembered, too: its caller may know the result, so a delayed copy must not succeed later. */
-    private Outcome changeOnce(RememberedResult.Key key, StampedCommand command) {
-        String fingerprint = Fingerprint.of(command);
-        RememberedResult remembered = keys.find(key, command.stamp().namesCallers());
+    private Outcome changeOnce(IdempotencyRecord.Key key, StampedCommand command) {
+        String fingerprint = RequestFingerprint.of(command);
+        IdempotencyRecord remembered = keys.find(key, command.stamp().namesCallers());
         if (remembered != null) {
             return remembered.answer(command, fingerprint);
         } else if (keys.size() >= command.stamp().keysMax()) {
@@ -242,24 +242,25 @@ public final class ConfigState {
         }
         boolean succeeded = succeeds(command);
         Outcome outcome = change(command, succeeded);
-        Memory memory = Memory.of(command, succeeded, outcome);
-        keys = keys.with(new RememberedResult(key, keys.next(lastApplied), timeMillis, shownMillis, fingerprint, memory));
+        StoredOutcome storedOutcome = StoredOutcome.of(command, succeeded, outcome);
+        keys = keys
+                .with(new IdempotencyRecord(key, keys.next(lastApplied), timeMillis, shownMillis, fingerprint, storedOutcome));
         return outcome;
     }
 
     /** As with a key, but only the last write of a session is remembered. */
-    private Outcome changeOnce(InSession command) {
+    private Outcome changeOnce(SessionCommand command) {
         StampedCommand write = command.write();
-        SessionMemory.Last last = sessions.find(command.session());
-        if (last != null && last.serial() == command.serial() && last.memory().fits(write)) {
-            return last.memory().outcome(write, last.shownMillis());
+        SessionTable.Last last = sessions.find(command.session());
+        if (last != null && last.serial() == command.serial() && last.storedOutcome().fits(write)) {
+            return last.storedOutcome().outcome(write, last.shownMillis());
         } else if (sessions.isTooLateFor(command)) {
             return new Outcome.Forgotten();
         }
         boolean succeeded = succeeds(write);
         Outcome outcome = change(write, succeeded);
-        sessions = sessions.with(new SessionMemory.Last(command.session(), command.serial(), lastApplied, timeMillis,
-                shownMillis, Memory.of(write, succeeded, outcome)));
+        sessions = sessions.with(new SessionTable.Last(command.session(), command.serial(), lastApplied, timeMillis,
+                shownMillis, StoredOutcome.of(write, succeeded, outcome)));
         return outcome;
     }
 
@@ -292,12 +293,12 @@ public final class ConfigState {
                 return new Outcome.Mismatch(change.name(), current == null ? 0 : current.revision());
             }
         }
-        Edit edit = new Edit(table, transaction.by(), shownMillis, transaction.comment());
+        RevisionBuilder builder = new RevisionBuilder(table, transaction.by(), shownMillis, transaction.comment());
         List<Outcome.Result> results = new ArrayList<>();
         for (Change change : changes) {
-            results.add(edit.set(Plan.begun(change.name(), clocks()), change.value()));
+            results.add(builder.set(Plan.begun(change.name(), clocks()), change.value()));
         }
-        take(edit);
+        take(builder);
         return new Outcome.Applied(table.revision(), succeeded, results, false);
     }
 
@@ -313,13 +314,13 @@ public final class ConfigState {
         } else if (!history.reaches(to)) {
             return new Outcome.Compacted(history.oldestRevision());
         }
-        Edit edit = new Edit(table, rollback.by(), shownMillis, rollback.comment());
+        RevisionBuilder builder = new RevisionBuilder(table, rollback.by(), shownMillis, rollback.comment());
         for (PropertyChange back : Plans.back(snapshot(), to, rollback.prefix(), clocks())) {
             Property then = back.after();
-            edit.set(back.name(), then == null ? null : then.value());
+            builder.set(back.name(), then == null ? null : then.value());
         }
-        take(edit);
-        return new Outcome.RolledBack(table.revision(), edit.hasChanged(), false);
+        take(builder);
+        return new Outcome.RolledBack(table.revision(), builder.hasChanged(), false);
     }
 
     /** As of the current command. */
@@ -327,11 +328,11 @@ public final class ConfigState {
         return new Clocks(Instant.ofEpochMilli(shownMillis), timeMillis);
     }
 
-    private void take(Edit edit) {
-        if (edit.hasChanged()) {
-            Plans.cancelEarlier(edit);
-            table = edit.table();
-            history = history.with(edit.revision(), timeMillis);
+    private void take(RevisionBuilder builder) {
+        if (builder.hasChanged()) {
+            Plans.cancelEarlier(builder);
+            table = builder.table();
+            history = history.with(builder.revision(), timeMillis);
         }
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *             └─ version of this format
  * </pre>
  *
- * It begins like an expression, and {@link PropertyValue} rejects those: so no client can have written it.
+ * It begins like an expression, and {@link PropertyValueRules} rejects those: so no client can have written it.
  *
  * @param encoded is only decoded for decryption: it may be long, and the id of its key is read often
  */

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 
 /**
- * The last revisions, up to the newest. Only that of a {@link Projection} has gaps. Immutable.
+ * The last revisions, up to the newest. Only that of a {@link ScopeProjection} has gaps. Immutable.
  *
  * <pre>
  * revision   1 ... 4 | 5        6    ...  newest

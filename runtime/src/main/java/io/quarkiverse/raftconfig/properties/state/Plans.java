@@ -107,7 +107,7 @@ public final class Plans {
 
     /** Whether {@code command} plans something. Then its leader must know the log's time, by which durations count. */
     public static boolean areMadeBy(StampedCommand command) {
-        return command instanceof InSession inSession ? areMadeBy(inSession.write())
+        return command instanceof SessionCommand sessionCommand ? areMadeBy(sessionCommand.write())
                 : command instanceof Transaction transaction
                         && transaction.changes().stream().anyMatch(it -> it.value() != null && Plan.isOfState(it.name()));
     }
@@ -203,20 +203,21 @@ public final class Plans {
     }
 
     /**
-     * Removes what was planned before {@code edit} for the properties that it changes, or for which it has another plan. Part
+     * Removes what was planned before {@code builder} for the properties that it changes, or for which it has another plan.
+     * Part
      * of the format.
      */
-    static void cancelEarlier(Edit edit) {
-        List<Property> plans = below(Plan.PREFIXES_OF_STATE, edit.table().byName());
+    static void cancelEarlier(RevisionBuilder builder) {
+        List<Property> plans = below(Plan.PREFIXES_OF_STATE, builder.table().byName());
         if (plans.isEmpty()) {
             return;
         }
         Set<String> changed = new HashSet<>();
-        long revision = edit.table().revision();
-        edit.revision().changes().stream().filter(it -> it.after() != null || !Plan.isOfState(it.name()))
+        long revision = builder.table().revision();
+        builder.revision().changes().stream().filter(it -> it.after() != null || !Plan.isOfState(it.name()))
                 .forEach(it -> changed.add(nameOf(it.name())));
         plans.stream().filter(it -> it.revision() < revision && changed.contains(nameOf(it.name())))
-                .forEach(it -> edit.set(it.name(), null));
+                .forEach(it -> builder.set(it.name(), null));
     }
 
     /**
@@ -232,7 +233,7 @@ public final class Plans {
         for (PropertyChange change : state.diff(state.revision(), toRevision, "")) {
             boolean isPlan = Plan.isOfState(change.name());
             Plan then = !isPlan || change.after() == null ? null : Plan.of(change.after());
-            if ((isPlan ? nameOf(change.name()) : change.name()).startsWith(prefix) && !Token.isStored(change.name())) {
+            if ((isPlan ? nameOf(change.name()) : change.name()).startsWith(prefix) && !StoredToken.isStored(change.name())) {
                 if (then == null || !then.due().isOver(now)) {
                     changes.put(change.name(), change);
                 } else if (then.change().kind() == Kind.END) {

@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 
@@ -158,7 +158,7 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
 
     private static String seal(String by, Collection<String> names) {
         String sealed = by + "\n" + names.stream().sorted().collect(Collectors.joining("\n"));
-        return Fingerprint.sha256(sealed.getBytes(StandardCharsets.UTF_8)).substring(0, SEAL_LENGTH);
+        return RequestFingerprint.sha256(sealed.getBytes(StandardCharsets.UTF_8)).substring(0, SEAL_LENGTH);
     }
 
     /** All proposals, the newest first. */
@@ -209,7 +209,7 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
         // A retirement would also remove what its approver has not seen.
         Stream<String> later = retired == null ? Stream.empty()
                 : state.properties().keySet().stream()
-                        .filter(name -> Plans.nameOf(name).startsWith(Name.withProfile(retired, "")));
+                        .filter(name -> Plans.nameOf(name).startsWith(ParsedName.withProfile(retired, "")));
         return Stream.concat(changes.stream().map(Change::name), later).filter(name -> {
             Property now = state.find(name);
             return changed.contains(name) || (now != null && now.revision() >= revision);
@@ -235,7 +235,7 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
 
     /** The application that its approval retires; null for any other proposal. */
     public @Nullable String retires() {
-        return stored.get(0).startsWith(RETIRE, PREFIX.length() + SEAL_LENGTH) ? Name.of(names().get(0)).profile() : null;
+        return stored.get(0).startsWith(RETIRE, PREFIX.length() + SEAL_LENGTH) ? ParsedName.of(names().get(0)).profile() : null;
     }
 
     /** Whether {@code caller} has made it. Some identity providers ignore upper case. */

@@ -14,15 +14,17 @@ import org.pcollections.TreePMap;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.RevisionCompacted;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 
 /**
  * The state after a log entry, as it is stored: secrets may be encrypted, and plans, proposals and tokens are properties with
- * {@link InternalNames}. Clients get a {@link VisibleState} of it. Immutable. An old one only needs memory for what has changed
+ * {@link InternalNames}. Clients get a {@link ClientVisibleState} of it. Immutable. An old one only needs memory for what has
+ * changed
  * since.
  */
 public final class PublishedState {
-    static final PublishedState EMPTY = new PublishedState(0, 0, 0, PropertyTable.EMPTY, KeyMemory.EMPTY, SessionMemory.EMPTY,
+    static final PublishedState EMPTY = new PublishedState(0, 0, 0, PropertyTable.EMPTY, IdempotencyTable.EMPTY,
+            SessionTable.EMPTY,
             History.EMPTY, FormerClusters.NONE);
 
     /** The estimated size of a property without its texts. Part of the format. */
@@ -32,13 +34,14 @@ public final class PublishedState {
     private final long lastApplied;
     private final long timeMillis;
     final PropertyTable table;
-    final KeyMemory keys;
-    final SessionMemory sessions;
+    final IdempotencyTable keys;
+    final SessionTable sessions;
     private final History history;
     private final FormerClusters formerClusters;
-    private volatile @Nullable VisibleState visible;
+    private volatile @Nullable ClientVisibleState visible;
 
-    PublishedState(int repairs, long lastApplied, long timeMillis, PropertyTable table, KeyMemory keys, SessionMemory sessions,
+    PublishedState(int repairs, long lastApplied, long timeMillis, PropertyTable table, IdempotencyTable keys,
+            SessionTable sessions,
             History history, FormerClusters formerClusters) {
         this.repairs = repairs;
         this.lastApplied = lastApplied;
@@ -109,7 +112,8 @@ public final class PublishedState {
     }
 
     /**
-     * Whether the history shows that nothing was changed after {@code revision}. A {@link Projection} may be at a later one.
+     * Whether the history shows that nothing was changed after {@code revision}. A {@link ScopeProjection} may be at a later
+     * one.
      */
     public boolean isUnchangedSince(long revision) {
         return history.reaches(revision) && history.firstAfter(revision) == null;
@@ -135,7 +139,7 @@ public final class PublishedState {
      * the former clusters with each sign of life. It may be of a version that can't read them here.
      */
     PublishedState forFollower() {
-        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, SessionMemory.EMPTY, history,
+        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, SessionTable.EMPTY, history,
                 FormerClusters.NONE);
     }
 
@@ -161,7 +165,8 @@ public final class PublishedState {
      * and gets the stored outcome. A key counts if it has not expired at the time in the stamp.
      */
     public boolean remembers(StampedCommand command) {
-        return command instanceof InSession inSession ? sessions.isTooLateFor(inSession) : remembered(command) != null;
+        return command instanceof SessionCommand sessionCommand ? sessions.isTooLateFor(sessionCommand)
+                : remembered(command) != null;
     }
 
     /**
@@ -175,17 +180,17 @@ public final class PublishedState {
 
     /** Null if the idempotency key of {@code command} is not remembered. */
     public @Nullable Earlier earlierWith(StampedCommand command) {
-        RememberedResult remembered = remembered(command);
-        Memory memory = remembered == null ? null : remembered.memory();
-        return memory == null ? null
-                : memory instanceof Memory.Done done ? new Earlier(done.revision(), !done.succeeded())
-                        : new Earlier(0, memory instanceof Memory.Mismatched);
+        IdempotencyRecord remembered = remembered(command);
+        StoredOutcome storedOutcome = remembered == null ? null : remembered.storedOutcome();
+        return storedOutcome == null ? null
+                : storedOutcome instanceof StoredOutcome.Done done ? new Earlier(done.revision(), !done.succeeded())
+                        : new Earlier(0, storedOutcome instanceof StoredOutcome.Mismatched);
     }
 
-    private @Nullable RememberedResult remembered(StampedCommand command) {
+    private @Nullable IdempotencyRecord remembered(StampedCommand command) {
         String key = command.idempotencyKey();
         Transaction.Stamp stamp = command.stamp();
-        RememberedResult remembered = key == null ? null : keys.find(RememberedResult.Key.of(key), true);
+        IdempotencyRecord remembered = key == null ? null : keys.find(IdempotencyRecord.Key.of(key), true);
         return remembered == null || remembered.hasExpired(Math.max(timeMillis, stamp.atMillis()), stamp.keysAgeMillis())
                 ? null
                 : remembered;
@@ -193,8 +198,8 @@ public final class PublishedState {
 
     /** The stored outcome for the retry of a write. Null if its key is not remembered, or was used for another write. */
     public @Nullable Outcome answerTo(StampedCommand repetition) {
-        RememberedResult remembered = remembered(repetition);
-        Outcome answer = remembered == null ? null : remembered.answer(repetition, Fingerprint.of(repetition));
+        IdempotencyRecord remembered = remembered(repetition);
+        Outcome answer = remembered == null ? null : remembered.answer(repetition, RequestFingerprint.of(repetition));
         return answer instanceof Outcome.KeyReused ? null : answer;
     }
 
@@ -214,7 +219,7 @@ public final class PublishedState {
     /** Whether a current or an earlier value is encrypted. */
     public boolean hasEncryptedValues() {
         return properties().values().stream().anyMatch(it -> EncryptedValue.isEncrypted(it.value()))
-                || history.newestFirst().stream().anyMatch(ClearStates::hasEncrypted);
+                || history.newestFirst().stream().anyMatch(StateDecryptor::hasEncrypted);
     }
 
     /**
@@ -234,12 +239,12 @@ public final class PublishedState {
 
     /** {@code name}, and the other names whose value it can replace. */
     private static Stream<String> standingFor(String name) {
-        Name parsed = Name.of(name);
+        ParsedName parsed = ParsedName.of(name);
         String plain = parsed.withoutProfile();
         Stream<String> byProfile = parsed.profile() == null ? Stream.of(name)
-                : Stream.of(name, Name.withProfile("prod", plain), plain);
+                : Stream.of(name, ParsedName.withProfile("prod", plain), plain);
         return byProfile.flatMap(it -> {
-            String list = Name.of(it).list();
+            String list = ParsedName.of(it).list();
             return list == null ? Stream.of(it, it + "[0]") : Stream.of(it, list, list + "[0]");
         });
     }
@@ -251,10 +256,10 @@ public final class PublishedState {
     }
 
     /** As clients see it. */
-    public VisibleState visible() {
-        VisibleState cached = visible;
+    public ClientVisibleState visible() {
+        ClientVisibleState cached = visible;
         if (cached == null) {
-            cached = new VisibleState(this);
+            cached = new ClientVisibleState(this);
             visible = cached;
         }
         return cached;

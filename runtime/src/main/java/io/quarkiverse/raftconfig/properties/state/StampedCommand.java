@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * A command that changes properties. Applying it may not read clocks or settings, so the leader adds ("stamps") what it needs
  * of them. It may have an idempotency key, or be in a session.
  */
-public sealed interface StampedCommand extends Command permits Transaction, Rollback, InSession {
+public sealed interface StampedCommand extends Command permits Transaction, Rollback, SessionCommand {
     /** Separates the caller from the key. Part of the format. Neither can contain it. */
     char KEY_OWNER_END = '\n';
 

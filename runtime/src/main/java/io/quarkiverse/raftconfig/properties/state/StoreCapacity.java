@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -80,8 +80,8 @@ public final class StoreCapacity {
      * @param state as applied
      */
     public @Nullable String refusal(Command command, PublishedState state) {
-        if (command instanceof InSession inSession) {
-            return refusal(inSession.write(), state);
+        if (command instanceof SessionCommand sessionCommand) {
+            return refusal(sessionCommand.write(), state);
         }
         // From the first part of a restore on: what can't be ended is not begun.
         Claim claim = command instanceof RestorePart part ? new Claim(part.properties, part.stateBytes)
@@ -100,21 +100,21 @@ public final class StoreCapacity {
     }
 
     private static long sizeBytes(String application, PublishedState state) {
-        return Stream.concat(ConfigTable.below(Name.withProfile(application, ""), state.properties()).values().stream(),
+        return Stream.concat(ConfigTable.below(ParsedName.withProfile(application, ""), state.properties()).values().stream(),
                 InternalNames.in(state.properties()).filter(it -> application.equals(applicationOf(it.name()))))
                 .mapToLong(PublishedState::sizeBytes).sum();
     }
 
     /** Null for a shared property, and for a token. */
     private static @Nullable String applicationOf(String stored) {
-        String profile = Name.of(InternalNames.propertyOf(stored)).profile();
+        String profile = ParsedName.of(InternalNames.propertyOf(stored)).profile();
         return profile != null && PropertyName.canNameApplication(profile) ? profile : null;
     }
 
     /** Reserves room for {@code command}, even if there is not enough, until {@link #release}. */
     public Claim claim(Command command, PublishedState state) {
-        if (command instanceof InSession inSession) {
-            return claim(inSession.write(), state);
+        if (command instanceof SessionCommand sessionCommand) {
+            return claim(sessionCommand.write(), state);
         }
         Claim claim = growth(command, state);
         claimedProperties += claim.properties;

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 public final class TrialOverlay {
 
     /** Null until values are tried, so that reads cost nothing before. */
-    private volatile @Nullable SeenState seen;
+    private volatile @Nullable StateWithTrial seen;
     private List<Change> tried = List.of();
     /** The revision of the state to which the values apply. */
     private long revision;
@@ -31,67 +31,68 @@ public final class TrialOverlay {
      * @param values in clear text
      * @param revision of the state to which they apply
      */
-    public synchronized void begin(List<Change> values, long revision, ClearState stored) {
+    public synchronized void begin(List<Change> values, long revision, DecryptedState stored) {
         this.revision = revision;
         change(List.copyOf(values), stored);
     }
 
     /** From now on, the application sees stored values. */
-    public synchronized void end(ClearState stored) {
+    public synchronized void end(DecryptedState stored) {
         if (!tried.isEmpty()) {
             change(List.of(), stored);
         }
     }
 
-    private void change(List<Change> values, ClearState stored) {
+    private void change(List<Change> values, DecryptedState stored) {
         tried = values;
         changes++;
         seen = see(stored);
     }
 
     /** What the application sees. The same object for the same state. */
-    public SeenState of(ClearState stored) {
-        SeenState last = seen;
+    public StateWithTrial of(DecryptedState stored) {
+        StateWithTrial last = seen;
         if (last == null) {
             return stored.seen();
         }
         return last.committed() == stored ? last : next(stored);
     }
 
-    private synchronized SeenState next(ClearState stored) {
-        SeenState next = see(stored);
+    private synchronized StateWithTrial next(DecryptedState stored) {
+        StateWithTrial next = see(stored);
         seen = next;
         return next;
     }
 
-    private SeenState see(ClearState stored) {
+    private StateWithTrial see(DecryptedState stored) {
         if (!tried.isEmpty() && isOvertaken(tried.stream().map(Change::name).toList(), revision, stored)) {
             tried = List.of();
             changes++;
         }
         // Each state of a trial has the same properties for its values, so that live values are not read again.
         HypotheticalState untried = new HypotheticalState(stored.shown(), revision);
-        return new SeenState(stored, tried.isEmpty() ? null : untried.after(tried), changes);
+        return new StateWithTrial(stored, tried.isEmpty() ? null : untried.after(tried), changes);
     }
 
     /**
      * Whether somebody has written one of these properties since {@code revision}, or another part of the same list or map. Any
      * write counts if the history no longer shows what it has changed.
      */
-    public static boolean isOvertaken(Collection<String> names, long revision, VisibleState now) {
+    public static boolean isOvertaken(Collection<String> names, long revision, ClientVisibleState now) {
         if (now.revision() <= revision) {
             return false;
         } else if (!now.reaches(revision)) {
             return true;
         }
         NavigableSet<String> roots = new TreeSet<>();
-        names.forEach(name -> roots.add(Name.of(name).root()));
+        names.forEach(name -> roots.add(ParsedName.of(name).root()));
         return now.changedAfter(revision).stream().anyMatch(written -> isPart(written, roots));
     }
 
     private static boolean isPart(String written, NavigableSet<String> roots) {
-        String root = Name.of(written).root();
+        String root = ParsedName.of(written).root();
         String below = roots.ceiling(root + ".");
-        return Name.of(root).beginnings().stream().anyMatch(roots::contains) || (below != null && below.startsWith(root + "."));
+        return ParsedName.of(root).beginnings().stream().anyMatch(roots::contains)
+                || (below != null && below.startsWith(root + "."));
     }
 }

@@ -15,14 +15,14 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.name.Flags;
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.NextStartRule;
 
 /**
@@ -32,7 +32,8 @@ import io.quarkiverse.raftconfig.writes.NextStartRule;
  * @param hasName whether {@code quarkus.raft-config.application} is set
  * @param showsDeployed the setting {@code console.other-values}
  */
-public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, List<String> profiles, boolean hasName,
+public record InquiryChecks(Inquiry inquiry, LocalChecks checks, UsageReporter usageReporter, List<String> profiles,
+        boolean hasName,
         boolean showsDeployed) {
 
     private static final String PROTECTED = "is protected there. A setting of Quarkus must be in its schema, which needs "
@@ -43,7 +44,7 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
             + "with secret=true, or add the name to quarkus.raft-config.names.secret on all nodes";
 
     /** By types and constraints. The placeholder of a secret may have a problem too. */
-    List<Violation> problemsOfValues(ClearState state) {
+    List<Violation> problemsOfValues(DecryptedState state) {
         List<Violation> problems = new ArrayList<>();
         for (List<Change> branch : List.of(inquiry.changes(), inquiry.otherwise())) {
             List<Change> changes = visible(branch);
@@ -62,15 +63,15 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
     }
 
     /** Whether a permanent value of a stronger profile overrides the name. This value is checked when that one is removed. */
-    private boolean isOverridden(String name, HypotheticalState after, ClearState before) {
-        Name parsed = Name.of(name);
+    private boolean isOverridden(String name, HypotheticalState after, DecryptedState before) {
+        ParsedName parsed = ParsedName.of(name);
         return profiles.stream().takeWhile(profile -> !profile.equals(parsed.profile()))
-                .map(profile -> Name.withProfile(profile, parsed.withoutProfile()))
+                .map(profile -> ParsedName.withProfile(profile, parsed.withoutProfile()))
                 .anyMatch(stronger -> after.find(stronger) != null && before.planOf(stronger) == null);
     }
 
     private boolean wouldBeRevealed(String name) {
-        return hasName && inquiry.topic().includes(Inquiry.Topic.NEW_VALUES) && usages.schema().isSecret(name)
+        return hasName && inquiry.topic().includes(Inquiry.Topic.NEW_VALUES) && usageReporter.schema().isSecret(name)
                 && !inquiry.secrets().contains(name);
     }
 
@@ -78,9 +79,9 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
     boolean isOfPlaceholder(Violation problem) {
         return Stream.concat(inquiry.changes().stream(), inquiry.otherwise().stream())
                 .filter(it -> it.value() != null && isActive(it.name()) && inquiry.secrets().contains(it.name()))
-                .filter(it -> !(Inquiry.NO_FLAG.equals(it.value()) && usages.schema().isFlag(it.name())))
+                .filter(it -> !(Inquiry.NO_FLAG.equals(it.value()) && usageReporter.schema().isFlag(it.name())))
                 .map(Change::name)
-                .anyMatch(name -> name.equals(problem.name()) || Name.of(name).withoutProfile().equals(problem.name()));
+                .anyMatch(name -> name.equals(problem.name()) || ParsedName.of(name).withoutProfile().equals(problem.name()));
     }
 
     /** False if the write needs no check of the next start, and so no linearizable read. */
@@ -90,34 +91,35 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
     }
 
     /** @param ofPlaceholders the problems of placeholders. With these, a whole mapping would fail, so they are left out */
-    public List<Violation> problemsOfNextStart(ClearState state, List<Violation> ofPlaceholders) {
+    public List<Violation> problemsOfNextStart(DecryptedState state, List<Violation> ofPlaceholders) {
         List<Change> changes = inquiry.changes().stream()
                 .filter(change -> ofPlaceholders.stream().noneMatch(problem -> problem.name().equals(change.name()))).toList();
         return new NextStartRule(checks).problems(changes, inquiry.isTemporary(), state);
     }
 
     /** Whether the write approves a proposal of earlier values that had problems when it was made: it may be a rollback. */
-    boolean mayBeRollback(ClearState state) {
+    boolean mayBeRollback(DecryptedState state) {
         return inquiry.proposal() > 0 && visible(inquiry.changes()).stream().allMatch(change -> wasStored(change, state))
                 && new NextStartRule(checks).isProposedRollback(inquiry.proposal(), inquiry.changes(), inquiry.isTemporary(),
                         state);
     }
 
-    private boolean wasStored(Change change, ClearState state) {
+    private boolean wasStored(Change change, DecryptedState state) {
         return inquiry.secrets().contains(change.name()) || state.historyOf(change.name()).stream()
                 .map(revision -> revision.changes().get(0).before())
                 .anyMatch(before -> Objects.equals(change.value(), before == null ? null : before.value()));
     }
 
     Description describe() {
-        return usages.describe(checks.values()).with(showsDeployed ? new DeployedValues(usages).forOtherNodes() : null);
+        return usageReporter.describe(checks.values())
+                .with(showsDeployed ? new DeployedValues(usageReporter).forOtherNodes() : null);
     }
 
     /** How the application would use each name after the write. */
     public SortedMap<String, Finding> findingsAfterWrite() {
         SortedMap<String, Finding> findings = new TreeMap<>();
         for (List<Change> branch : List.of(inquiry.otherwise(), inquiry.changes())) {
-            HypotheticalState after = usages.oldValues().after(visible(branch));
+            HypotheticalState after = usageReporter.staleValueFinder().after(visible(branch));
             branch.stream().map(Change::name).filter(this::isActive)
                     .forEach(name -> findings.put(name, finding(name, after, List.of())));
         }
@@ -127,27 +129,29 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
     /** How the application uses each name now. */
     SortedMap<String, Finding> findingsNow(List<RejectedValues> rejections) {
         SortedMap<String, Finding> findings = new TreeMap<>();
-        HypotheticalState stored = usages.oldValues().after(List.of());
+        HypotheticalState stored = usageReporter.staleValueFinder().after(List.of());
         inquiry.names().filter(this::isActive).forEach(name -> findings.put(name, finding(name, stored, rejections)));
         return findings;
     }
 
     private Finding finding(String name, HypotheticalState stored, List<RejectedValues> rejections) {
-        if (usages.names().isProtected(name)) {
+        if (usageReporter.names().isProtected(name)) {
             String why = Objects.requireNonNullElse(checks.whyProtected(name),
-                    usages.names().needsOpening(name) && !usages.schema().isOpened(name) ? NOT_OPENED : PROTECTED);
+                    usageReporter.names().needsOpening(name) && !usageReporter.schema().isOpened(name) ? NOT_OPENED
+                            : PROTECTED);
             return new Finding(Usage.UNUSED, false, hasName ? why : null, why, false, List.of());
         }
         Property property = stored.find(name);
-        Shadows.Winner winner = property == null ? null
-                : usages.shadows().winnerIn(stored, property, Name.of(name).withoutProfile());
-        Usage usage = usages.of(name, () -> stored, winner);
-        if (property != null && inquiry.topic() == Inquiry.Topic.NEW_VALUES && usages.schema().isFlag(name)
-                && inquiry.changes().size() <= Flags.SUGGESTED_CHANGES_MAX) {
-            usage = usage.suggesting(usages.similarFlag(name, stored));
+        OverrideResolver.Winner winner = property == null ? null
+                : usageReporter.overrideResolver().winnerIn(stored, property, ParsedName.of(name).withoutProfile());
+        Usage usage = usageReporter.of(name, () -> stored, winner);
+        if (property != null && inquiry.topic() == Inquiry.Topic.NEW_VALUES && usageReporter.schema().isFlag(name)
+                && inquiry.changes().size() <= FeatureFlags.SUGGESTED_CHANGES_MAX) {
+            usage = usage.suggesting(usageReporter.similarFlag(name, stored));
         }
         boolean isRead = inquiry.topic() == Inquiry.Topic.USAGE && winner != null && winner.is(name)
-                && usages.shadows().reaches(inquiry.revision()) && !usages.shadows().isTried(name);
+                && usageReporter.overrideResolver().reaches(inquiry.revision())
+                && !usageReporter.overrideResolver().isTried(name);
         List<FailedPlace> rejectedBy = !isRead ? List.of()
                 : rejections.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
                         .map(it -> new FailedPlace(it.place(), it.reason())).toList();
@@ -157,11 +161,11 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, Usages usages, 
     }
 
     private List<Change> visible(List<Change> changes) {
-        return changes.stream().filter(it -> isActive(it.name()) && !usages.names().isProtected(it.name())).toList();
+        return changes.stream().filter(it -> isActive(it.name()) && !usageReporter.names().isProtected(it.name())).toList();
     }
 
     /** Whether the name applies under the active profiles. False for the internal name of a plan. */
     private boolean isActive(String name) {
-        return !usages.uses().isOfInactiveProfile(name);
+        return !usageReporter.usageAnalyzer().isOfInactiveProfile(name);
     }
 }

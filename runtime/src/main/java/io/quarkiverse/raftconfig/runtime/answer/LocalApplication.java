@@ -20,18 +20,18 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 
 /**
  * The application on this node, as other nodes ask it (ADR 0091). Thread-safe. {@link #judge} takes these steps, and
@@ -49,7 +49,7 @@ public final class LocalApplication implements Application {
 
     private final Build build;
     private final Node node;
-    private final Encryption encryption;
+    private final SecretEncryption encryption;
     private final LiveParts parts;
     private final Function<Inquiry, InquiryChecks> checksOf;
     private final Supplier<Instances> condition;
@@ -61,11 +61,12 @@ public final class LocalApplication implements Application {
     /**
      * What the application needs to take part in trials.
      *
-     * @param uses knows which properties it reads
+     * @param usageAnalyzer knows which properties it reads
      * @param values as {@link Application#tries}
      * @param monitor null if the application does not get new values
      */
-    public record Trials(PropertyUses uses, Consumer<Frame.@Nullable Try> values, @Nullable TrialHealthMonitor monitor) {
+    public record Trials(PropertyUsageAnalyzer usageAnalyzer, Consumer<FeedFrame.@Nullable Try> values,
+            @Nullable TrialHealthMonitor monitor) {
     }
 
     /**
@@ -74,7 +75,7 @@ public final class LocalApplication implements Application {
      * @param workers may block
      * @param timer runs a task that does not block after a delay
      */
-    public LocalApplication(Build build, Node node, Encryption encryption, LiveParts parts,
+    public LocalApplication(Build build, Node node, SecretEncryption encryption, LiveParts parts,
             Function<Inquiry, InquiryChecks> checksOf, Supplier<Instances> condition, Trials trials, Executor workers,
             BiConsumer<Duration, Runnable> timer) {
         this.build = build;
@@ -94,16 +95,16 @@ public final class LocalApplication implements Application {
     }
 
     @Override
-    public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+    public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
         if (late.get() >= LATE_MAX) {
             return CompletableFuture.failedFuture(new IllegalStateException("earlier checks have not ended"));
         }
         AtomicReference<@Nullable Verdict> soFar = new AtomicReference<>();
-        CompletableFuture<Reply.Checked> whole = node.awaitRevision(inquiry.revision(), Math.max(1, timeoutMillis / 4))
+        CompletableFuture<FeedResponse.Checked> whole = node.awaitRevision(inquiry.revision(), Math.max(1, timeoutMillis / 4))
                 .handle((state, failure) -> failure == null)
                 .thenComposeAsync(isRecent -> check(checksOf.apply(inquiry), isRecent, soFar::set, timeoutMillis), workers)
                 .toCompletableFuture();
-        CompletableFuture<Reply.Checked> inTime = whole.copy();
+        CompletableFuture<FeedResponse.Checked> inTime = whole.copy();
         timer.accept(Duration.ofMillis(timeoutMillis - timeoutMillis / 5), () -> {
             Verdict verdict = soFar.get();
             if (verdict != null) {
@@ -118,15 +119,15 @@ public final class LocalApplication implements Application {
     }
 
     /** @param isRecent whether this node has the revision of the member */
-    private CompletionStage<Reply.Checked> check(InquiryChecks checks, boolean isRecent, Consumer<Verdict> soFar,
+    private CompletionStage<FeedResponse.Checked> check(InquiryChecks checks, boolean isRecent, Consumer<Verdict> soFar,
             long timeoutMillis) {
         if (checks.inquiry().topic() == Inquiry.Topic.SCHEMA) {
             return CompletableFuture.completedFuture(
-                    new Reply.Checked(List.of(), Verdict.NONE, checks.describe()));
+                    new FeedResponse.Checked(List.of(), Verdict.NONE, checks.describe()));
         } else if (checks.inquiry().topic() == Inquiry.Topic.USAGE) {
             return CompletableFuture.completedFuture(accepted(new Verdict(isRecent, checks.findingsNow(parts.rejections()))));
         }
-        List<Violation> problems = checks.problemsOfValues(encryption.clear(node.state()));
+        List<Violation> problems = checks.problemsOfValues(encryption.decrypted(node.state()));
         if (!problems.stream().allMatch(checks::isOfPlaceholder)) {
             return CompletableFuture.completedFuture(rejected(problems, checks));
         }
@@ -138,7 +139,7 @@ public final class LocalApplication implements Application {
             return CompletableFuture.completedFuture(accepted(verdict));
         }
         return node.readLinearizable(timeoutMillis).thenApplyAsync(read -> {
-            ClearState state = encryption.clear(read);
+            DecryptedState state = encryption.decrypted(read);
             List<Violation> ofStart = checks.problemsOfNextStart(state, problems);
             if (ofStart.isEmpty()) {
                 return accepted(verdict);
@@ -153,13 +154,13 @@ public final class LocalApplication implements Application {
         });
     }
 
-    private static Reply.Checked accepted(Verdict verdict) {
-        return new Reply.Checked(List.of(), verdict, null);
+    private static FeedResponse.Checked accepted(Verdict verdict) {
+        return new FeedResponse.Checked(List.of(), verdict, null);
     }
 
-    private static Reply.Checked rejected(List<Violation> problems, InquiryChecks checks) {
-        return new Reply.Checked(problems.stream().filter(it -> !checks.isOfPlaceholder(it))
-                .map(it -> new Reply.Problem(it.name(), it.message())).toList());
+    private static FeedResponse.Checked rejected(List<Violation> problems, InquiryChecks checks) {
+        return new FeedResponse.Checked(problems.stream().filter(it -> !checks.isOfPlaceholder(it))
+                .map(it -> new FeedResponse.Problem(it.name(), it.message())).toList());
     }
 
     @Override
@@ -175,11 +176,12 @@ public final class LocalApplication implements Application {
 
     @Override
     public boolean declares(List<String> names) {
-        return names.stream().anyMatch(name -> !trials.uses().isOfInactiveProfile(name) && trials.uses().mayUse(name));
+        return names.stream()
+                .anyMatch(name -> !trials.usageAnalyzer().isOfInactiveProfile(name) && trials.usageAnalyzer().mayUse(name));
     }
 
     @Override
-    public void tries(Frame.@Nullable Try values) {
+    public void tries(FeedFrame.@Nullable Try values) {
         trials.values().accept(values);
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
 import io.quarkiverse.raftconfig.properties.name.StorableSettings;
@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.runtime.schema.NextStart;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 
 /**
@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.writes.ApplicationChecks;
  *
  * @param isProfileOfAnother for a profile that is not active here, whether it stands for another application
  */
-public record LocalChecks(Schema schema, PropertyUses uses, DeclaredValues values, NextStart start,
+public record LocalChecks(Schema schema, PropertyUsageAnalyzer usageAnalyzer, DeclaredValues values, NextStart start,
         Predicate<String> isProfileOfAnother, boolean storesSettingsOfOthers) implements ApplicationChecks {
     @Override
     public boolean isOfAnotherApplication(String name) {
@@ -36,8 +36,9 @@ public record LocalChecks(Schema schema, PropertyUses uses, DeclaredValues value
 
     /** The profile of {@code name} if it can stand for another application; otherwise null. */
     private @Nullable String possibleApplication(String name) {
-        String profile = Name.of(name).profile();
-        return profile != null && uses.isOfInactiveProfile(name) && PropertyName.canNameApplication(profile) ? profile : null;
+        String profile = ParsedName.of(name).profile();
+        return profile != null && usageAnalyzer.isOfInactiveProfile(name) && PropertyName.canNameApplication(profile) ? profile
+                : null;
     }
 
     @Override
@@ -63,11 +64,12 @@ public record LocalChecks(Schema schema, PropertyUses uses, DeclaredValues value
         } else if (schema.isFixed(name)) {
             return "is fixed by the build. Change it in application.properties, and build the application again";
         } else if (schema.isOpened(name)) {
-            return uses.canBeStored(name) ? "can only be stored for one application. Add the parameter application" : null;
+            return usageAnalyzer.canBeStored(name) ? "can only be stored for one application. Add the parameter application"
+                    : null;
         } else if (!schema.declarationsOf(name).isEmpty()) {
             return null;
         }
-        String nearest = uses.nearest(name);
+        String nearest = usageAnalyzer.nearest(name);
         if (nearest != null) {
             return "is protected, because the schema does not have it. Did you mean " + nearest + "?";
         }
@@ -93,26 +95,26 @@ public record LocalChecks(Schema schema, PropertyUses uses, DeclaredValues value
 
     @Override
     public @Nullable String whyUnused(String name) {
-        if (uses.isUseUnknown(name)) {
-            String similar = uses.nearest(name);
+        if (usageAnalyzer.isUseUnknown(name)) {
+            String similar = usageAnalyzer.nearest(name);
             return "can't be checked: this instance has read more names than it records, and this one is not among them. "
                     + (similar == null ? "Import through another instance, or without unused=reject"
                             : "Did you mean " + similar + "?");
-        } else if (uses.effect(name) != Effect.UNUSED) {
+        } else if (usageAnalyzer.effect(name) != Effect.UNUSED) {
             return null;
         }
-        SortedSet<String> early = uses.ignoredBy(name);
+        SortedSet<String> early = usageAnalyzer.ignoredBy(name);
         if (!early.isEmpty()) {
             return "is only injected into " + early.first() + ", which is created before stored values are available. "
                     + "Inject a Supplier there, or remove the property";
         }
-        String nearest = uses.nearest(name);
+        String nearest = usageAnalyzer.nearest(name);
         return "is not used by this application. "
                 + (nearest == null ? "Correct or remove it" : "Did you mean " + nearest + "?");
     }
 
     @Override
     public boolean needsRestart(String name) {
-        return !isOfAnotherApplication(InternalNames.propertyOf(name)) && uses.needsRestart(name);
+        return !isOfAnotherApplication(InternalNames.propertyOf(name)) && usageAnalyzer.needsRestart(name);
     }
 }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.Judge;
-import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkus.arc.Arc;
 
@@ -34,20 +34,21 @@ public final class TrialHealthMonitor {
     private final ExecutorService thread;
     /** Whether the checks are running. A busy thread does not show that: it becomes idle a moment after they end. */
     private final AtomicBoolean isJudging = new AtomicBoolean();
-    private final Supplier<List<Judge>> judges;
+    private final Supplier<List<TrialHealthProbe>> probes;
     private final TimeLimits limits;
 
-    TrialHealthMonitor(ThreadFactory threads, Supplier<List<Judge>> judges, TimeLimits limits) {
+    TrialHealthMonitor(ThreadFactory threads, Supplier<List<TrialHealthProbe>> probes, TimeLimits limits) {
         this.thread = new ThreadPoolExecutor(0, 1, THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
-        this.judges = judges;
+        this.probes = probes;
         this.limits = limits;
     }
 
-    /** Asks each bean that is a {@link Judge}, and checks the live values. */
+    /** Asks each bean that is a {@link TrialHealthProbe}, and checks the live values. */
     public static TrialHealthMonitor ofApplication(LiveValues values, TimeLimits limits) {
-        Judge ofValues = new OfLiveValues(values);
+        TrialHealthProbe ofValues = new OfLiveValues(values);
         return new TrialHealthMonitor(task -> NodeThreads.daemon("raft-config-trial", task),
-                () -> Stream.concat(Stream.of(ofValues), Arc.container().select(Judge.class).stream()).toList(), limits);
+                () -> Stream.concat(Stream.of(ofValues), Arc.container().select(TrialHealthProbe.class).stream()).toList(),
+                limits);
     }
 
     /** See {@link io.quarkiverse.raftconfig.cluster.ask.Application#sampleHealth}. */
@@ -69,18 +70,18 @@ public final class TrialHealthMonitor {
         List<String> looksAt = new ArrayList<>();
         String problem = null;
         boolean hasSeenWork = false;
-        for (Judge judge : judges.get()) {
+        for (TrialHealthProbe probe : probes.get()) {
             // Ask every judge, even after a problem: each must record its baseline.
-            String found = judge.problem(phase);
+            String found = probe.problem(phase);
             problem = problem == null ? found : problem;
-            looksAt.add(judge.looksAt());
-            hasSeenWork |= judge.hasSeenWork();
+            looksAt.add(probe.looksAt());
+            hasSeenWork |= probe.hasSeenWork();
         }
         return new HealthSample(now, problem, looksAt.stream().sorted().collect(Collectors.joining(", ")), hasSeenWork);
     }
 
     /** Live values that keep an earlier value, because they can't be read any more. */
-    private static final class OfLiveValues implements Judge {
+    private static final class OfLiveValues implements TrialHealthProbe {
         private final LiveValues values;
         private long usual;
 

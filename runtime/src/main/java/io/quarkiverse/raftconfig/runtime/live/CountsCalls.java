@@ -20,11 +20,11 @@ public @interface CountsCalls {
     @Interceptor
     @Priority(Interceptor.Priority.PLATFORM_BEFORE)
     class Counter {
-        private final Calls calls;
+        private final CallsInProgress calls;
 
         Counter() {
-            Creation creation = ConfigContext.ofApplication().creation();
-            calls = creation == null ? new Calls(null) : creation.calls;
+            BeanCreation creation = ConfigScopeContext.ofApplication().creation();
+            calls = creation == null ? new CallsInProgress(null) : creation.calls;
             calls.markCounted();
         }
 

@@ -64,14 +64,14 @@ public final class LiveMappings {
     public static final class Current implements BeanCreator<Object> {
         @Override
         public Object create(SyntheticCreationalContext<Object> context) {
-            ConfigContext scope = ConfigContext.ofApplication();
-            Creation creation = Objects.requireNonNull(scope.creation());
+            ConfigScopeContext scope = ConfigScopeContext.ofApplication();
+            BeanCreation creation = Objects.requireNonNull(scope.creation());
             String[] methods = (String[]) Objects.requireNonNull(context.getParams().get(METHODS));
             creation.prefixes = IntStream.range(0, methods.length / 2).boxed()
                     .collect(Collectors.toMap(i -> methods[2 * i], i -> methods[2 * i + 1]));
-            LiveConfig config = scope.config();
-            return config == null ? fromStartup(type(context), prefix(context))
-                    : config.mapped(type(context), prefix(context), creation);
+            ReloadEnvironment environment = scope.environment();
+            return environment == null ? fromStartup(type(context), prefix(context))
+                    : environment.mapped(type(context), prefix(context), creation);
         }
     }
 
@@ -87,9 +87,10 @@ public final class LiveMappings {
                 return fromStartup(type, other.prefix());
             }
             Bean<?> into = point.getBean();
-            Class<?> scope = into == null || ConfigContext.ofApplication().staying().has(into) ? null : into.getScope();
+            Class<?> scope = into == null || ConfigScopeContext.ofApplication().nonReloadable().has(into) ? null
+                    : into.getScope();
             boolean everywhere = Boolean.TRUE.equals(context.getParams().get(EVERYWHERE));
-            Creation creation = ConfigContext.ofApplication().creation();
+            BeanCreation creation = ConfigScopeContext.ofApplication().creation();
             boolean isAskedFor = creation != null && !creation.isMadeLive
                     && (scope == ConfigScoped.class || scope == Dependent.class);
             Object proxy = Arc.container().select(type, isAskedFor ? ASKED_FOR : MADE_LIVE).get();

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
-import io.quarkiverse.raftconfig.runtime.source.Inputs;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
+import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
 
 /** Properties that are given to an object that stays, such as the size of a pool. */
 public final class LiveSetting<T> {
@@ -17,10 +17,10 @@ public final class LiveSetting<T> {
     private final Supplier<T> reader;
     private final Consumer<T> applier;
 
-    private volatile @Nullable Inputs inputs;
+    private volatile @Nullable RecordedInputs inputs;
     /** Those of {@link #used}. */
-    private volatile @Nullable Inputs usedInputs;
-    private volatile @Nullable Failure failure;
+    private volatile @Nullable RecordedInputs usedInputs;
+    private volatile @Nullable ReloadFailure failure;
     private @Nullable T used;
 
     /**
@@ -37,12 +37,12 @@ public final class LiveSetting<T> {
         this.applier = applier;
     }
 
-    synchronized void update(LiveConfig config, SeenState state) {
-        Inputs last = inputs;
+    synchronized void update(ReloadEnvironment environment, StateWithTrial state) {
+        RecordedInputs last = inputs;
         if (last != null && !last.differIn(state)) {
             return;
         }
-        Inputs now = config.newInputs(true);
+        RecordedInputs now = environment.newInputs(true);
         try {
             T value = now.record(state, reader);
             if (!Objects.equals(value, used)) {
@@ -52,7 +52,7 @@ public final class LiveSetting<T> {
             usedInputs = now;
             failure = null;
         } catch (RuntimeException e) {
-            Failure failed = new Failure(owner, Failure.reason(e));
+            ReloadFailure failed = new ReloadFailure(owner, ReloadFailure.reason(e));
             failed.log(state);
             failure = failed;
         }
@@ -60,20 +60,21 @@ public final class LiveSetting<T> {
     }
 
     @Nullable
-    Inputs inputs() {
+    RecordedInputs inputs() {
         return inputs;
     }
 
     @Nullable
-    RejectedValues rejection(SeenState state) {
-        Failure last = failure;
+    RejectedValues rejection(StateWithTrial state) {
+        ReloadFailure last = failure;
         return last == null ? null
                 : last.rejecting(
-                        Inputs.rejected(Stream.ofNullable(usedInputs).toList(), Stream.ofNullable(inputs).toList(), state));
+                        RecordedInputs.rejected(Stream.ofNullable(usedInputs).toList(), Stream.ofNullable(inputs).toList(),
+                                state));
     }
 
     @Nullable
-    Failure failure() {
+    ReloadFailure failure() {
         return failure;
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.source.LivePart;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
@@ -39,7 +39,7 @@ public class LiveUpdates implements LivePart {
     /** How long the start waits for beans that the application would have started without. */
     private static final int START_SECONDS_MAX = 10;
 
-    private final ConfigContext context = ConfigContext.ofApplication();
+    private final ConfigScopeContext context = ConfigScopeContext.ofApplication();
     private final List<LiveSetting<?>> settings = new CopyOnWriteArrayList<>();
     /** For the settings and for {@link #eachSecond}. A setting may block it briefly. */
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> thread("live", task));
@@ -63,12 +63,12 @@ public class LiveUpdates implements LivePart {
     private Thread thread(String name, Runnable task) {
         Thread thread = new Thread(task, "raft-config-" + name);
         thread.setDaemon(true);
-        thread.setContextClassLoader(config().application());
+        thread.setContextClassLoader(environment().application());
         return thread;
     }
 
-    private LiveConfig config() {
-        return Objects.requireNonNull(context.config());
+    private ReloadEnvironment environment() {
+        return Objects.requireNonNull(context.environment());
     }
 
     /**
@@ -76,8 +76,8 @@ public class LiveUpdates implements LivePart {
      *
      * @param hasSetting whether the application has the setting {@code live}
      */
-    public void startsOnThisThread(LiveConfig config, boolean hasSetting) {
-        context.lastingCode().startsOnThisThread(config, hasSetting);
+    public void startsOnThisThread(ReloadEnvironment environment, boolean hasSetting) {
+        context.keptValueTracker().startsOnThisThread(environment, hasSetting);
     }
 
     /**
@@ -85,15 +85,15 @@ public class LiveUpdates implements LivePart {
      *
      * @param allMappings whether each injected mapping is live, and not only those of {@link ConfigScoped} beans
      */
-    public void begin(LiveConfig config, boolean allMappings) {
-        context.use(config, this::catchUp);
+    public void begin(ReloadEnvironment environment, boolean allMappings) {
+        context.use(environment, this::catchUp);
         Arc.container().select(LiveExtension.class)
                 .forEach(part -> settings.addAll(part.start()));
         updateSettings();
         // Replaces what was created before the configuration was complete.
         inRequest(() -> context.update(null));
-        beans(it -> allMappings && Creation.isMapping(it) && Creation.isMadeLive(it)).forEach(context::createFirst);
-        context.lastingCode().begin(config);
+        beans(it -> allMappings && BeanCreation.isMapping(it) && BeanCreation.isMadeLive(it)).forEach(context::createFirst);
+        context.keptValueTracker().begin(environment);
     }
 
     /**
@@ -103,12 +103,12 @@ public class LiveUpdates implements LivePart {
      * @throws RuntimeException if a bean with the annotation can't be created
      */
     public void complete(boolean all) {
-        context.lastingCode().startHasEnded();
-        inRequest(() -> beans(Creation::isAnnotated).forEach(context::require));
+        context.keptValueTracker().startHasEnded();
+        inRequest(() -> beans(BeanCreation::isAnnotated).forEach(context::require));
         synchronized (this) {
             isUpdating = true;
         }
-        List<InjectableBean<?>> others = beans(it -> all && !Creation.isMapping(it) && !Creation.isAnnotated(it));
+        List<InjectableBean<?>> others = beans(it -> all && !BeanCreation.isMapping(it) && !BeanCreation.isAnnotated(it));
         CompletableFuture.runAsync(() -> inRequest(() -> others.forEach(context::createFirst)), workers)
                 .thenCompose(created -> catchUp()).completeOnTimeout(null, START_SECONDS_MAX, TimeUnit.SECONDS).join();
     }
@@ -116,7 +116,7 @@ public class LiveUpdates implements LivePart {
     private List<InjectableBean<?>> beans(Predicate<InjectableBean<?>> which) {
         return Arc.container().beanManager().getBeans(Object.class, Any.Literal.INSTANCE).stream()
                 .filter(it -> it.getScope() == ConfigScoped.class).<InjectableBean<?>> map(it -> (InjectableBean<?>) it)
-                .filter(it -> !it.isSuppressed() && !context.staying().has(it) && which.test(it)).toList();
+                .filter(it -> !it.isSuppressed() && !context.nonReloadable().has(it) && which.test(it)).toList();
     }
 
     /** A bean of another scope is usually created during a request, so its constructor may need one. */
@@ -149,8 +149,8 @@ public class LiveUpdates implements LivePart {
     }
 
     private void updateSettings() {
-        SeenState state = config().newest();
-        settings.forEach(it -> it.update(config(), state));
+        StateWithTrial state = environment().newest();
+        settings.forEach(it -> it.update(environment(), state));
     }
 
     private synchronized void beginRound() {
@@ -162,7 +162,7 @@ public class LiveUpdates implements LivePart {
         keepTicking();
     }
 
-    private void runRound(@Nullable Round begun) {
+    private void runRound(@Nullable ReloadCycle begun) {
         AtomicBoolean hasEnded = new AtomicBoolean(true);
         try {
             inRequest(() -> hasEnded.set(context.update(begun)));
@@ -205,7 +205,7 @@ public class LiveUpdates implements LivePart {
 
     /** Ends creations that hang, repeats those that have failed, and destroys replaced instances. Tests skip time with it. */
     public void eachSecond() {
-        Round continued = context.giveUpSlowRound();
+        ReloadCycle continued = context.giveUpSlowCycle();
         if (continued != null) {
             inBackground(() -> runRound(continued));
         }
@@ -217,14 +217,14 @@ public class LiveUpdates implements LivePart {
 
     /** After {@link #stop}, they stay for {@link #destroyBeans}. */
     private synchronized void destroyUnused() {
-        List<Creation> unused = isUpdating ? context.takeUnused() : List.of();
+        List<BeanCreation> unused = isUpdating ? context.takeUnused() : List.of();
         if (!unused.isEmpty()) {
-            workers.execute(() -> unused.forEach(Creation::destroy));
+            workers.execute(() -> unused.forEach(BeanCreation::destroy));
         }
     }
 
     @Override
-    public CompletableFuture<Void> update(SeenState state) {
+    public CompletableFuture<Void> update(StateWithTrial state) {
         return catchUp();
     }
 
@@ -241,7 +241,7 @@ public class LiveUpdates implements LivePart {
 
     @Override
     public Stream<RejectedValues> rejections() {
-        SeenState state = config().state().get();
+        StateWithTrial state = environment().state().get();
         return Stream.concat(context.rejections(state),
                 settings.stream().flatMap(it -> Stream.ofNullable(it.rejection(state))));
     }
@@ -251,7 +251,7 @@ public class LiveUpdates implements LivePart {
         return context.creation() != null;
     }
 
-    Set<Failure> failures() {
+    Set<ReloadFailure> failures() {
         return Stream.concat(context.failures(), settings.stream().flatMap(it -> Stream.ofNullable(it.failure())))
                 .collect(Collectors.toCollection(HashSet::new));
     }

@@ -1,6 +1,6 @@
 /**
  * Beans and settings of other extensions that get new values while the application runs (ADR 0098). {@link LiveUpdates} has
- * the threads; {@link ConfigContext} has the instances of the beans.
+ * the threads; {@link ConfigScopeContext} has the instances of the beans.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.runtime.live;

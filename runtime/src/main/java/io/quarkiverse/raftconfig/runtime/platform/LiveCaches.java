@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.runtime.live.LiveExtension;
 import io.quarkiverse.raftconfig.runtime.live.LiveSetting;
-import io.quarkiverse.raftconfig.runtime.schema.ExtensionStart;
+import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
 import io.quarkus.cache.CacheManager;
 import io.quarkus.cache.CaffeineCache;
 import io.quarkus.cache.runtime.CacheConfig;
@@ -23,7 +23,7 @@ import io.quarkus.cache.runtime.caffeine.CaffeineCacheInfoBuilder;
 import io.smallrye.config.SmallRyeConfig;
 
 /** Gives new limits to the running caches, and checks them. The build has given each cache all limits, as defaults. */
-public class LiveCaches implements LiveExtension, ExtensionStart {
+public class LiveCaches implements LiveExtension, ExtensionConfigValidator {
 
     private static final String PREFIX = "quarkus.cache.caffeine.";
     private static final String EXPECTED = "limits that are neither empty nor negative";
@@ -46,7 +46,7 @@ public class LiveCaches implements LiveExtension, ExtensionStart {
             Function<CaffeineCacheInfo, @Nullable T> getter, BiConsumer<CaffeineCache, T> setter) {
 
         Optional<T> read(String cache) {
-            return MapElement.of(PREFIX, cache).value(name, type).or(this::byDefault);
+            return NamedResourceSettings.of(PREFIX, cache).value(name, type).or(this::byDefault);
         }
 
         private Optional<T> byDefault() {
@@ -57,7 +57,7 @@ public class LiveCaches implements LiveExtension, ExtensionStart {
         void check(String cache) {
             Optional<T> byDefault = byDefault();
             read(cache).ifPresent(this::checked);
-            if (!Deployed.is(byDefault, this::byDefault)) {
+            if (!DeployedValueExemption.is(byDefault, this::byDefault)) {
                 checked(byDefault.orElseThrow());
             }
         }
@@ -70,7 +70,8 @@ public class LiveCaches implements LiveExtension, ExtensionStart {
         }
 
         LiveSetting<?> of(CaffeineCache cache, CaffeineCacheInfo started) {
-            Optional<T> atStart = MapElement.of(PREFIX, cache.getName()).hasTwoForms(SETTINGS) ? read(cache.getName())
+            Optional<T> atStart = NamedResourceSettings.of(PREFIX, cache.getName()).hasTwoForms(SETTINGS)
+                    ? read(cache.getName())
                     : Optional.ofNullable(getter.apply(started));
             return new LiveSetting<Optional<T>>(name + " of " + owner(cache), atStart, () -> read(cache.getName()),
                     limit -> setter.accept(cache, checked(limit.orElse(never))));
@@ -111,7 +112,7 @@ public class LiveCaches implements LiveExtension, ExtensionStart {
     public List<Step> steps() {
         return caches().flatMap(cache -> Stream.of(
                 new Step(owner(cache), EXPECTED, () -> LIMITS.forEach(it -> it.check(cache.getName())), name -> false),
-                MapElement.of(PREFIX, cache.getName()).oneForm(owner(cache), SETTINGS)))
+                NamedResourceSettings.of(PREFIX, cache.getName()).oneForm(owner(cache), SETTINGS)))
                 .toList();
     }
 }

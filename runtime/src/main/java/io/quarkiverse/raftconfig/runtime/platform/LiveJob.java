@@ -38,7 +38,7 @@ final class LiveJob {
         }
     }
 
-    private final SchedulerInsides scheduler;
+    private final SchedulerInternals scheduler;
     private final String identity;
     private final String method;
     private final Scheduled schedule;
@@ -55,7 +55,7 @@ final class LiveJob {
     private @Nullable Instant given;
 
     /** @param newInvoker for a job that was off at the start, because Quarkus has created nothing for it */
-    LiveJob(SchedulerInsides scheduler, String identity, String method, Scheduled schedule,
+    LiveJob(SchedulerInternals scheduler, String identity, String method, Scheduled schedule,
             Supplier<ScheduledInvoker> newInvoker) {
         this.scheduler = scheduler;
         this.identity = identity;

@@ -47,7 +47,7 @@ public class LiveJobs implements LiveExtension {
     @Override
     public List<LiveSetting<?>> start() {
         return Arc.container().select(Scheduler.class, Any.Literal.INSTANCE).stream()
-                .flatMap(it -> SchedulerInsides.of(it).stream())
+                .flatMap(it -> SchedulerInternals.of(it).stream())
                 .flatMap(scheduler -> declared.getScheduledMethods().stream().flatMap(it -> settings(scheduler, it).stream()))
                 .toList();
     }
@@ -60,7 +60,7 @@ public class LiveJobs implements LiveExtension {
         jobs.forEach(it -> it.pauseChanged(event.getTrigger(), false));
     }
 
-    private List<LiveSetting<?>> settings(SchedulerInsides scheduler, ScheduledMethod method) {
+    private List<LiveSetting<?>> settings(SchedulerInternals scheduler, ScheduledMethod method) {
         List<LiveSetting<?>> settings = new ArrayList<>();
         List<Scheduled> schedules = method.getSchedules().stream()
                 .filter(it -> declared.matchesImplementation(it, Scheduled.SIMPLE)).toList();
@@ -96,7 +96,7 @@ public class LiveJobs implements LiveExtension {
         Duration every = null;
         ZoneId zone = null;
         if (schedule.cron().isEmpty()) {
-            OptionalLong millis = read("every", schedule.every(), SchedulerStart.DURATION + ", or off",
+            OptionalLong millis = read("every", schedule.every(), SchedulerConfigValidator.DURATION + ", or off",
                     () -> SchedulerUtils.parseEveryAsMillis(schedule));
             if (millis.isEmpty()) {
                 return LiveJob.Times.OFF;
@@ -104,27 +104,29 @@ public class LiveJobs implements LiveExtension {
             every = Duration.ofMillis(millis.getAsLong());
         } else {
             cron = read("cron", schedule.cron(),
-                    "an expression in the syntax " + declared.getCronType() + " " + SchedulerStart.IN_EVERY_MONTH + ", or off",
+                    "an expression in the syntax " + declared.getCronType() + " " + SchedulerConfigValidator.IN_EVERY_MONTH
+                            + ", or off",
                     () -> checkedCron(schedule, firstCron));
             if (SchedulerUtils.isOff(cron)) {
                 return LiveJob.Times.OFF;
             }
-            zone = read("timeZone", schedule.timeZone(), SchedulerStart.ZONE,
+            zone = read("timeZone", schedule.timeZone(), SchedulerConfigValidator.ZONE,
                     () -> Optional.ofNullable(SchedulerUtils.parseCronTimeZone(schedule))).orElse(null);
         }
-        String gracePeriod = read("overdueGracePeriod", schedule.overdueGracePeriod(), SchedulerStart.DURATION, () -> {
-            SchedulerUtils.parseOverdueGracePeriod(schedule, Duration.ZERO);
-            return SchedulerUtils.lookUpPropertyValue(schedule.overdueGracePeriod());
-        });
+        String gracePeriod = read("overdueGracePeriod", schedule.overdueGracePeriod(), SchedulerConfigValidator.DURATION,
+                () -> {
+                    SchedulerUtils.parseOverdueGracePeriod(schedule, Duration.ZERO);
+                    return SchedulerUtils.lookUpPropertyValue(schedule.overdueGracePeriod());
+                });
         return new LiveJob.Times(cron, every, zone == null ? Scheduled.DEFAULT_TIMEZONE : zone.getId(), gracePeriod);
     }
 
     /** @param first the expression of the start, which Quarkus has accepted */
     private String checkedCron(Scheduled schedule, String first) {
         String cron = SchedulerUtils.lookUpPropertyValue(schedule.cron());
-        ExecutionTime times = SchedulerStart.parseCron(cron, declared);
+        ExecutionTime times = SchedulerConfigValidator.parseCron(cron, declared);
         if (times != null && !cron.equals(first)) {
-            SchedulerStart.evaluateUnlessDeployed(schedule, cron, times);
+            SchedulerConfigValidator.evaluateUnlessDeployed(schedule, cron, times);
         }
         return cron;
     }
@@ -139,7 +141,7 @@ public class LiveJobs implements LiveExtension {
     }
 
     /** The scheduler only builds an invoker for a job. So this schedules one that never runs, and removes it at once. */
-    private ScheduledInvoker newInvoker(SchedulerInsides scheduler, ScheduledMethod method, Scheduled schedule,
+    private ScheduledInvoker newInvoker(SchedulerInternals scheduler, ScheduledMethod method, Scheduled schedule,
             String maxDelay) {
         String identity = LiveJobs.class.getName();
         Scheduler.JobDefinition<?> job = scheduler.api().newJob(identity).setInterval(CENTURY).setDelayed(CENTURY)

@@ -12,7 +12,7 @@ import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionPoolConfiguration;
 import io.quarkiverse.raftconfig.runtime.live.LiveExtension;
 import io.quarkiverse.raftconfig.runtime.live.LiveSetting;
-import io.quarkiverse.raftconfig.runtime.schema.ExtensionStart;
+import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.agroal.runtime.DataSourceJdbcRuntimeConfig;
 import io.quarkus.agroal.runtime.DataSourcesJdbcRuntimeConfig;
@@ -21,8 +21,11 @@ import io.quarkus.arc.InjectableBean;
 import io.quarkus.arc.InstanceHandle;
 import io.smallrye.config.SmallRyeConfig;
 
-/** Gives new sizes and timeouts to the running pools, through the API of Agroal. {@link AgroalStart} checks the values. */
-public class LivePools implements LiveExtension, ExtensionStart {
+/**
+ * Gives new sizes and timeouts to the running pools, through the API of Agroal. {@link AgroalConfigValidator} checks the
+ * values.
+ */
+public class LivePools implements LiveExtension, ExtensionConfigValidator {
 
     private static final String PREFIX = "quarkus.datasource.";
     private static final String DEFAULT_NAME = "<default>";
@@ -34,14 +37,15 @@ public class LivePools implements LiveExtension, ExtensionStart {
     private record Limits(int min, int max, Duration acquisition) {
     }
 
-    private record Pool(String owner, String name, MapElement settings, InstanceHandle<AgroalDataSource> bean) {
+    private record Pool(String owner, String name, NamedResourceSettings settings, InstanceHandle<AgroalDataSource> bean) {
 
         static Pool of(InstanceHandle<AgroalDataSource> bean) {
             return bean.getBean().getQualifiers().stream().filter(DataSource.class::isInstance)
                     .map(it -> ((DataSource) it).value()).findFirst()
-                    .map(name -> new Pool("the pool of the data source " + name, name, MapElement.of(PREFIX, name), bean))
+                    .map(name -> new Pool("the pool of the data source " + name, name, NamedResourceSettings.of(PREFIX, name),
+                            bean))
                     .orElseGet(() -> new Pool("the pool of the default data source", DEFAULT_NAME,
-                            new MapElement(List.of(PREFIX)), bean));
+                            new NamedResourceSettings(List.of(PREFIX)), bean));
         }
 
         LiveSetting<Limits> setting() {
@@ -63,7 +67,7 @@ public class LivePools implements LiveExtension, ExtensionStart {
         void use(Limits limits) {
             // Two writes at the same moment, or a rollback, can get past the check.
             if (limits.max < 1 || limits.min < 0 || limits.min > limits.max || limits.acquisition.isNegative()) {
-                throw new IllegalArgumentException("it needs " + AgroalStart.EXPECTED);
+                throw new IllegalArgumentException("it needs " + AgroalConfigValidator.EXPECTED);
             }
             AgroalDataSource source = bean.get();
             AgroalConnectionPoolConfiguration pool = source.getConfiguration().connectionPoolConfiguration();

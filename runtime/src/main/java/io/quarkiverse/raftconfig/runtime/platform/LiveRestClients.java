@@ -20,9 +20,9 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.eclipse.microprofile.rest.client.spi.RestClientListener;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
-import io.quarkiverse.raftconfig.runtime.live.LiveConfig;
-import io.quarkiverse.raftconfig.runtime.schema.ExtensionStart;
+import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
+import io.quarkiverse.raftconfig.runtime.live.ReloadEnvironment;
+import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
@@ -34,7 +34,7 @@ import io.smallrye.config.SmallRyeConfig;
  * The build makes injected REST clients {@link ConfigScoped}. But Quarkus gives each new client the timeouts and headers of the
  * start, so a listener replaces them. It runs while the bean is created, so the bean depends on what it reads.
  */
-public class LiveRestClients implements ExtensionStart {
+public class LiveRestClients implements ExtensionConfigValidator {
     private static final String ALL = "quarkus.rest-client.";
     /** {@code QuarkusRestClientProperties.STATIC_HEADERS}. */
     private static final String HEADERS = "io.quarkus.rest.client.static-headers";
@@ -62,16 +62,16 @@ public class LiveRestClients implements ExtensionStart {
     }
 
     private void configure(Class<?> type, RestClientBuilder builder) {
-        ConfigContext context = ConfigContext.ofApplication();
+        ConfigScopeContext context = ConfigScopeContext.ofApplication();
         Bean<?> bean = context.beanInCreation();
-        LiveConfig live = context.config();
+        ReloadEnvironment environment = context.environment();
         // A client that the application builds itself has settings of its own.
-        if (live == null || bean == null || interfaces(bean).noneMatch(type::equals)) {
+        if (environment == null || bean == null || interfaces(bean).noneMatch(type::equals)) {
             return;
         }
-        prefixesOfHeaders(type).forEach(live.values()::dependOnNamesBelow);
+        prefixesOfHeaders(type).forEach(environment.values()::dependOnNamesBelow);
         // Quarkus gives the defaults only to a client without headers of its own. A stored one must not take them away.
-        Map<String, String> headers = live.source().without(() -> headers(own(type))).isEmpty() ? headers(ALL)
+        Map<String, String> headers = environment.source().without(() -> headers(own(type))).isEmpty() ? headers(ALL)
                 : new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.putAll(headers(own(type)));
         Settings now = new Settings(address(type), millis(type, CONNECT), millis(type, READ), headers);
@@ -131,7 +131,7 @@ public class LiveRestClients implements ExtensionStart {
     /** Quarkus would also accept an address with which each call fails. A deployed one may stand in for {@code @Url}. */
     private static void checkAddress(Class<?> type) {
         String text = address(type);
-        if (!text.isEmpty() && Deployed.is(text, () -> address(type))) {
+        if (!text.isEmpty() && DeployedValueExemption.is(text, () -> address(type))) {
             return;
         }
         URI address = URI.create(text);
@@ -158,7 +158,7 @@ public class LiveRestClients implements ExtensionStart {
 
     private static void checkMillis(Class<?> type, String setting) {
         long millis = millis(type, setting);
-        if ((millis < 0 || millis > Integer.MAX_VALUE) && !Deployed.is(millis, () -> millis(type, setting))) {
+        if ((millis < 0 || millis > Integer.MAX_VALUE) && !DeployedValueExemption.is(millis, () -> millis(type, setting))) {
             throw new IllegalArgumentException(setting + " of " + type.getName() + " must be from 0 to " + Integer.MAX_VALUE);
         }
     }
@@ -177,7 +177,7 @@ public class LiveRestClients implements ExtensionStart {
         for (String prefix : List.of(own(type), ALL)) {
             headers(prefix).forEach((name, value) -> {
                 if ((value.contains("\r") || value.contains("\n"))
-                        && !Deployed.is(value, () -> headers(prefix).getOrDefault(name, ""))) {
+                        && !DeployedValueExemption.is(value, () -> headers(prefix).getOrDefault(name, ""))) {
                     throw new IllegalArgumentException("A header of " + prefix + "headers has a line break");
                 }
             });

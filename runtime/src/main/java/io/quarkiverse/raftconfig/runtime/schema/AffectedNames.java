@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -23,7 +23,7 @@ final class AffectedNames {
 
     AffectedNames(List<Change> changes, Dependents dependents) {
         for (Change change : changes) {
-            String name = Name.of(change.name()).withoutProfile();
+            String name = ParsedName.of(change.name()).withoutProfile();
             written.put(name, change.name());
             for (String reader : dependents.of(name)) {
                 written.putIfAbsent(reader, change.name());
@@ -56,7 +56,8 @@ final class AffectedNames {
     }
 
     Stream<String> below(String prefix) {
-        return written.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream().filter(it -> Name.isBelow(prefix, it));
+        return written.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
+                .filter(it -> ParsedName.isBelow(prefix, it));
     }
 
     boolean areIndirectBelow(String prefix) {
@@ -77,6 +78,6 @@ final class AffectedNames {
     /** Whether the write has {@code name} itself, for any profile. */
     boolean isWritten(String name) {
         String cause = written.get(name);
-        return cause != null && Name.of(cause).withoutProfile().equals(name);
+        return cause != null && ParsedName.of(cause).withoutProfile().equals(name);
     }
 }

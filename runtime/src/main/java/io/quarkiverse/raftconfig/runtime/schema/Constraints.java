@@ -23,7 +23,7 @@ import jakarta.validation.metadata.ConstraintDescriptor;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
-import io.quarkiverse.raftconfig.generation.Generation;
+import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 
 /** Checks a value against the constraints of the place that declares it, with the application's validator. */
@@ -57,7 +57,7 @@ record Constraints(Validator validator, ClassLoader application) {
 
     /** A mapping without values: the validator needs only its class. */
     private static Object unread(Class<?> mapping) throws ReflectiveOperationException {
-        return Generation.CURRENT.implementation(mapping).getConstructor().newInstance();
+        return QuarkusCompat.CURRENT.implementation(mapping).getConstructor().newInstance();
     }
 
     /**

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.eclipse.microprofile.config.spi.Converter;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
+import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.smallrye.config.Converters;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -54,7 +54,7 @@ record Conversion(SmallRyeConfig config, ClassLoader application) {
     private boolean copyConverters(ValueType type, SmallRyeConfigBuilder builder) throws ClassNotFoundException {
         if (type.arguments().isEmpty() || !(isCollection(type) || type.is(Map.class) || type.is(Optional.class))) {
             Class<?> raw = type.load(application);
-            return CheckedTypes.include(raw) || ConfigRecipe.copyConverter(raw, config, builder);
+            return CheckedTypes.include(raw) || ConfigBuilderSettings.copyConverter(raw, config, builder);
         }
         for (ValueType argument : type.arguments()) {
             if (!copyConverters(argument, builder)) {

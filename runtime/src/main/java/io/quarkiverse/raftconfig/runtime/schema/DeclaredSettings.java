@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.StorableSettings;
 
 /** The {@link StorableSettings} of a build: its declarations with {@link Trait#SETTING}. Immutable. */
@@ -28,7 +28,7 @@ public final class DeclaredSettings implements StorableSettings {
 
     /** Each key of a map is a setting, such as each header in {@code headers.*}. */
     private Setting setting(String name, Declaration found) {
-        String plain = Name.of(name).withoutProfile();
+        String plain = ParsedName.of(name).withoutProfile();
         String profile = name.substring(0, name.length() - plain.length());
         String key = found.name().endsWith("*") ? plain.substring(found.name().length() - 1) : "";
         Map<Boolean, List<String>> byDefault = byPlace.getOrDefault(found.declaredBy(), List.of()).stream()

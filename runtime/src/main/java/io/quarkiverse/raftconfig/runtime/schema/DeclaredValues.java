@@ -11,9 +11,9 @@ import jakarta.validation.Validator;
 import org.eclipse.microprofile.config.spi.Converter;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.name.Typos;
-import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
+import io.quarkiverse.raftconfig.properties.name.NameSimilarity;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
@@ -27,23 +27,23 @@ public final class DeclaredValues {
     private final Conversion conversion;
     private final Constraints constraints;
     private final AllowedValues allowed;
-    private final ConfigRecipe recipe;
+    private final ConfigBuilderSettings builderSettings;
     private final boolean validatesUnknown;
     private final Map<Declaration, Optional<Converter<?>>> converters = new ConcurrentHashMap<>();
 
     /**
      * @param config of the application: with its converters
-     * @param recipe by which it was built
+     * @param builderSettings by which it was built
      * @param validator of the application
      * @param application loads the application's classes
      */
-    public DeclaredValues(Schema schema, SmallRyeConfig config, ConfigRecipe recipe, Validator validator,
+    public DeclaredValues(Schema schema, SmallRyeConfig config, ConfigBuilderSettings builderSettings, Validator validator,
             ClassLoader application) {
         this.schema = schema;
         this.conversion = new Conversion(config, application);
         this.constraints = new Constraints(validator, application);
         this.allowed = new AllowedValues(application);
-        this.recipe = recipe;
+        this.builderSettings = builderSettings;
         this.validatesUnknown = validatesUnknown(config);
     }
 
@@ -64,7 +64,7 @@ public final class DeclaredValues {
 
     /** Empty unless {@code name} is below the prefix of a mapping that does not have it. */
     public List<String> problemsOfName(String name) {
-        return validatesUnknown && !recipe.ignores(name)
+        return validatesUnknown && !builderSettings.ignores(name)
                 ? schema.notMappedBy(name).stream().map(it -> unmapped(name, it)).toList()
                 : List.of();
     }
@@ -98,7 +98,8 @@ public final class DeclaredValues {
     }
 
     private String unmapped(String name, MappingRoot root) {
-        String nearest = Typos.nearest(Name.of(name).withoutProfile(), schema.declarations().stream().map(Declaration::name),
+        String nearest = NameSimilarity.nearest(ParsedName.of(name).withoutProfile(),
+                schema.declarations().stream().map(Declaration::name),
                 it -> true);
         return "is not one of the properties below " + root.prefix() + " that " + root.declaredIn() + " maps"
                 + (nearest == null ? "" : " (did you mean " + nearest + "?)") + "; "

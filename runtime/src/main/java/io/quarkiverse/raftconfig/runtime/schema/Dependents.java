@@ -15,10 +15,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
@@ -30,16 +30,16 @@ public final class Dependents {
     private final Schema schema;
     private final SmallRyeConfig config;
     private final RaftConfigSource source;
-    private final SeenReads seen;
-    private final Supplier<List<ExtensionStart>> extensions;
+    private final ConfigReadTracker tracker;
+    private final Supplier<List<ExtensionConfigValidator>> extensions;
 
     /** Only of properties that have any. */
     private final Map<String, References.Inputs> inputs = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> byInput = new ConcurrentHashMap<>();
     private final List<OfGlob> ofGlobs = new CopyOnWriteArrayList<>();
     private volatile List<RecordedStep> steps = List.of();
-    private volatile List<ExtensionStart.MappingRule<?>> rules = List.of();
-    private volatile List<ExtensionStart.ValueRule> valueRules = List.of();
+    private volatile List<ExtensionConfigValidator.MappingRule<?>> rules = List.of();
+    private volatile List<ExtensionConfigValidator.ValueRule> valueRules = List.of();
     private volatile BiConsumer<String, Set<String>> found = (property, names) -> {
     };
     private boolean hasDeclared;
@@ -54,16 +54,16 @@ public final class Dependents {
      * @param classNames those of them that it reads as classes
      * @param hidden the stored names that would give these a value
      */
-    record RecordedStep(ExtensionStart.Step step, Set<String> inputs, Set<String> classNames, Set<String> hidden) {
+    record RecordedStep(ExtensionConfigValidator.Step step, Set<String> inputs, Set<String> classNames, Set<String> hidden) {
     }
 
     /** @param source that the application's {@code config} has */
-    public Dependents(Schema schema, SmallRyeConfig config, RaftConfigSource source, SeenReads seen,
-            Supplier<List<ExtensionStart>> extensions) {
+    public Dependents(Schema schema, SmallRyeConfig config, RaftConfigSource source, ConfigReadTracker tracker,
+            Supplier<List<ExtensionConfigValidator>> extensions) {
         this.schema = schema;
         this.config = config;
         this.source = source;
-        this.seen = seen;
+        this.tracker = tracker;
         this.extensions = extensions;
     }
 
@@ -93,7 +93,7 @@ public final class Dependents {
 
     /** Whether {@link #refresh} has nothing to do. */
     boolean areCurrent() {
-        return hasExtensions && !seen.hasPending() && !isRefreshing;
+        return hasExtensions && !tracker.hasPending() && !isRefreshing;
     }
 
     private void recordNew() {
@@ -102,11 +102,11 @@ public final class Dependents {
             hasDeclared = true;
         }
         if (!hasExtensions) {
-            List<ExtensionStart> all = extensions.get();
+            List<ExtensionConfigValidator> all = extensions.get();
             hasExtensions = true;
             record(all);
         }
-        for (String name = seen.pollPending(); name != null; name = seen.pollPending()) {
+        for (String name = tracker.pollPending(); name != null; name = tracker.pollPending()) {
             References.Inputs inputs = add(name);
             if (!inputs.all().isEmpty()) {
                 found.accept(name, inputs.all());
@@ -114,11 +114,11 @@ public final class Dependents {
         }
     }
 
-    private void record(List<ExtensionStart> all) {
+    private void record(List<ExtensionConfigValidator> all) {
         List<RecordedStep> foundSteps = new ArrayList<>();
-        List<ExtensionStart.MappingRule<?>> foundRules = new ArrayList<>();
-        List<ExtensionStart.ValueRule> foundValueRules = new ArrayList<>();
-        for (ExtensionStart extension : all) {
+        List<ExtensionConfigValidator.MappingRule<?>> foundRules = new ArrayList<>();
+        List<ExtensionConfigValidator.ValueRule> foundValueRules = new ArrayList<>();
+        for (ExtensionConfigValidator extension : all) {
             try {
                 foundRules.addAll(extension.rules());
                 foundValueRules.addAll(extension.values());
@@ -137,7 +137,7 @@ public final class Dependents {
     private Set<String> declared() {
         Set<String> names = new HashSet<>();
         config.getPropertyNames().forEach(names::add);
-        names.removeIf(it -> Name.of(it).profile() != null || !schema.isRead(it));
+        names.removeIf(it -> ParsedName.of(it).profile() != null || !schema.isRead(it));
         schema.declarations().forEach(it -> names.add(it.name()));
         schema.mappings().forEach(it -> names.add(it.prefix().isEmpty() ? "*" : it.prefix() + ".*"));
         return names;
@@ -163,7 +163,7 @@ public final class Dependents {
     }
 
     /** Without stored values it asks for most names, but may fail before it has asked for all. */
-    private RecordedStep recorded(ExtensionStart.Step step) {
+    private RecordedStep recorded(ExtensionConfigValidator.Step step) {
         Set<String> read = new HashSet<>(source.lookups(step.work()));
         read.addAll(source.without(() -> source.lookups(step.work())));
         Set<String> classNames = read.stream().filter(step.classNames()).collect(Collectors.toSet());
@@ -203,11 +203,11 @@ public final class Dependents {
     }
 
     /** @param name without a profile */
-    List<ExtensionStart.ValueRule> rulesOf(String name) {
+    List<ExtensionConfigValidator.ValueRule> rulesOf(String name) {
         return valueRules.isEmpty() ? List.of() : valueRules.stream().filter(it -> it.names().matcher(name).matches()).toList();
     }
 
-    List<ExtensionStart.MappingRule<?>> rulesOf(Class<?> mapping) {
+    List<ExtensionConfigValidator.MappingRule<?>> rulesOf(Class<?> mapping) {
         return rules.stream().filter(it -> it.mapping() == mapping).toList();
     }
 }

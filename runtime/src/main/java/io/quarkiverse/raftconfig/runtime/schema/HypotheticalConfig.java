@@ -15,14 +15,14 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
+import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
+import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.OwnProperties;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.runtime.source.ResolvedSource;
-import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
@@ -41,21 +41,21 @@ public final class HypotheticalConfig {
     private final Schema schema;
     private final SmallRyeConfig config;
     private final RaftConfigSource source;
-    private final SeenReads listing;
-    private final ConfigRecipe recipe;
+    private final ConfigReadTracker listing;
+    private final ConfigBuilderSettings builderSettings;
     private final ClassLoader application;
     /** Defaults for one name, not for all elements of a map or list. */
     private final Set<String> namedDefaults = new HashSet<>();
     private volatile @Nullable NavigableSet<String> deployed;
 
-    /** @param config of the application. It has {@code source} and {@code listing}, and was built by {@code recipe} */
-    public HypotheticalConfig(Schema schema, SmallRyeConfig config, RaftConfigSource source, SeenReads listing,
-            ConfigRecipe recipe, ClassLoader application) {
+    /** @param config of the application. It has {@code source} and {@code listing}, and was built by {@code builderSettings} */
+    public HypotheticalConfig(Schema schema, SmallRyeConfig config, RaftConfigSource source, ConfigReadTracker listing,
+            ConfigBuilderSettings builderSettings, ClassLoader application) {
         this.schema = schema;
         this.config = config;
         this.source = source;
         this.listing = listing;
-        this.recipe = recipe;
+        this.builderSettings = builderSettings;
         this.application = application;
         for (ConfigSource it : config.getConfigSources()) {
             if (it.getOrdinal() == ORDINAL_OF_DEFAULTS) {
@@ -68,8 +68,8 @@ public final class HypotheticalConfig {
         return application;
     }
 
-    ConfigRecipe recipe() {
-        return recipe;
+    ConfigBuilderSettings builderSettings() {
+        return builderSettings;
     }
 
     /** Whether {@code change} can hide or reveal the elements of a shared list. */
@@ -93,7 +93,7 @@ public final class HypotheticalConfig {
 
     /** Within {@link #showing}, hides the stored values of {@code names} from {@code work}. */
     void hiding(Set<String> names, Runnable work) {
-        source.only(it -> !names.contains(Name.of(it).withoutProfile()), () -> {
+        source.only(it -> !names.contains(ParsedName.of(it).withoutProfile()), () -> {
             work.run();
             return true;
         });
@@ -114,7 +114,7 @@ public final class HypotheticalConfig {
             asked.accept(name);
             return config.getConfigValue(name);
         });
-        return CheckedTypes.in(recipe.applyTo(values.builder(application, validator), config), application);
+        return CheckedTypes.in(builderSettings.applyTo(values.builder(application, validator), config), application);
     }
 
     /** As the other one, for a configuration without constraints. */
@@ -127,7 +127,7 @@ public final class HypotheticalConfig {
     public NavigableSet<String> listed(String prefix) {
         NavigableSet<String> names = new TreeSet<>();
         listing.listNames().forEachRemaining(it -> {
-            if (Name.isBelow(prefix, it)) {
+            if (ParsedName.isBelow(prefix, it)) {
                 names.add(it);
             }
         });
@@ -143,12 +143,12 @@ public final class HypotheticalConfig {
     NavigableSet<String> listed(String prefix, HypotheticalState state, Set<String> parts) {
         NavigableSet<String> stored = state.properties().navigableKeySet();
         NavigableSet<String> forProfiles = stored.subSet("%", true, "&", false).stream()
-                .map(it -> Name.of(it).withoutProfile()).collect(Collectors.toCollection(TreeSet::new));
-        NavigableSet<String> names = parts.stream().map(it -> Name.isBelow(it, prefix) ? prefix : it)
-                .filter(it -> Name.isBelow(prefix, it)).distinct()
+                .map(it -> ParsedName.of(it).withoutProfile()).collect(Collectors.toCollection(TreeSet::new));
+        NavigableSet<String> names = parts.stream().map(it -> ParsedName.isBelow(it, prefix) ? prefix : it)
+                .filter(it -> ParsedName.isBelow(prefix, it)).distinct()
                 .flatMap(part -> Stream.of(stored, forProfiles, deployed())
                         .flatMap(it -> it.subSet(part, true, part + Character.MAX_VALUE, false).stream())
-                        .filter(it -> Name.isBelow(part, it)))
+                        .filter(it -> ParsedName.isBelow(part, it)))
                 .collect(Collectors.toCollection(TreeSet::new));
         names.removeIf(it -> !isSet(it));
         return names;

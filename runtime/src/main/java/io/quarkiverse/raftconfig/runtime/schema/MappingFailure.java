@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.name.Name.Segment;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.ConfigValue;
@@ -89,10 +89,10 @@ record MappingFailure(MappingGroup group, AffectedNames affected, Schema schema,
         List<Violation> problems = new ArrayList<>();
         Map<String, String> firstByElement = new HashMap<>();
         for (String name : listed) {
-            for (Segment segment : Name.of(name).segments()) {
+            for (Segment segment : ParsedName.of(name).segments()) {
                 String first = segment.isInBrackets() ? null
                         : firstByElement.putIfAbsent(name.substring(0, segment.start()) + '"' + key(segment), name);
-                boolean isClash = first != null && !Name.isBelow(segment.upToHere(), first)
+                boolean isClash = first != null && !ParsedName.isBelow(segment.upToHere(), first)
                         && !(read.contains(first) && read.contains(name));
                 if (first != null && isClash && (affected.isWritten(first) || affected.isWritten(name))) {
                     problems.add(affected.isWritten(first) ? inTwoForms(first, name) : inTwoForms(name, first));

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 
 /**
@@ -30,7 +30,7 @@ record MappingGroup(String prefix, List<MappingRoot> roots, List<ConfigClass> ty
                 groups.add(of(root.prefix(), List.of(root), false, application));
             } else {
                 String outermost = schema.mappings().stream().map(MappingRoot::prefix)
-                        .filter(it -> Name.isBelow(it, root.prefix())).min(Comparator.comparingInt(String::length))
+                        .filter(it -> ParsedName.isBelow(it, root.prefix())).min(Comparator.comparingInt(String::length))
                         .orElseThrow();
                 together.computeIfAbsent(outermost, it -> new ArrayList<>()).add(root);
             }
@@ -53,7 +53,7 @@ record MappingGroup(String prefix, List<MappingRoot> roots, List<ConfigClass> ty
 
     /** The classes with a prefix of {@code name}, or else all, for people. */
     String owner(String name) {
-        List<MappingRoot> around = roots.stream().filter(it -> Name.isBelow(it.prefix(), name)).toList();
+        List<MappingRoot> around = roots.stream().filter(it -> ParsedName.isBelow(it.prefix(), name)).toList();
         return (around.isEmpty() ? roots : around).stream().map(MappingRoot::declaredIn).distinct()
                 .collect(Collectors.joining(" or "));
     }

@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.runtime.schema;
 
 import java.util.List;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 
 /**
  * The prefix of a {@code @ConfigMapping}, or of a class with {@code @ConfigProperties}. The application does not start if there
@@ -24,6 +24,6 @@ public record MappingRoot(String prefix, String declaredIn, boolean isClass, Lis
 
     /** As SmallRye Config finds unknown names. */
     boolean contains(String name) {
-        return !prefix.isEmpty() && Name.isBelow(prefix, name);
+        return !prefix.isEmpty() && ParsedName.isBelow(prefix, name);
     }
 }

@@ -5,9 +5,9 @@ import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.name.Name.Kind;
-import io.quarkiverse.raftconfig.properties.name.Name.Segment;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.ParsedName.Kind;
+import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 
 /**
  * Matches the names that belong to one declaration. As in SmallRye Config, {@code *} stands for one segment, quoted or not, and
@@ -42,7 +42,7 @@ public final class NamePattern {
 
     /** @param text has at least one wildcard */
     NamePattern(String text, Key key) {
-        List<Segment> all = Name.of(text).segments();
+        List<Segment> all = ParsedName.of(text).segments();
         int[] stars = IntStream.range(0, all.size()).filter(i -> isStar(all.get(i))).toArray();
         this.text = text;
         this.segments = all;
@@ -57,7 +57,7 @@ public final class NamePattern {
     }
 
     public static boolean isWild(String text) {
-        return text.contains("*") && Name.of(text).segments().stream().anyMatch(NamePattern::isStar);
+        return text.contains("*") && ParsedName.of(text).segments().stream().anyMatch(NamePattern::isStar);
     }
 
     private static boolean isStar(Segment segment) {
@@ -75,7 +75,7 @@ public final class NamePattern {
      * @param prefix has all variable segments, and the dot after the last one
      */
     @Nullable
-    String partBelow(Name prefix) {
+    String partBelow(ParsedName prefix) {
         String rest = text.substring(segments.get(lastWild).end());
         if (rest.isEmpty() || !matchesUpTo(lastWild, prefix) || prefix.segments().size() == lastWild + 1) {
             return null;
@@ -85,7 +85,7 @@ public final class NamePattern {
     }
 
     /** @param name without a profile, as in all methods */
-    boolean matches(Name name) {
+    boolean matches(ParsedName name) {
         int last = segments.size() - 1;
         return switch (key) {
             case SEGMENT -> matchesUpTo(last, name) && name.segments().size() == segments.size();
@@ -95,7 +95,7 @@ public final class NamePattern {
         };
     }
 
-    private boolean matchesUpTo(int last, Name name) {
+    private boolean matchesUpTo(int last, ParsedName name) {
         if (!name.toString().startsWith(literalPrefix) || name.segments().size() <= last) {
             return false;
         }
@@ -115,7 +115,7 @@ public final class NamePattern {
 
     /** The innermost element in {@code name}: up to its index or key. Null if the name does not match. */
     @Nullable
-    String element(Name name) {
+    String element(ParsedName name) {
         if (!matches(name)) {
             return null;
         }
@@ -124,9 +124,10 @@ public final class NamePattern {
 
     /**
      * Prefixes of the outermost element in {@code name}, in all forms of its key: {@code fees.a}, {@code fees."a"}, and
-     * {@code fees."a}, because {@code fees."a[1]"} is {@linkplain Name#isBelow below} it. Empty if the name does not match.
+     * {@code fees."a}, because {@code fees."a[1]"} is {@linkplain ParsedName#isBelow below} it. Empty if the name does not
+     * match.
      */
-    List<String> outermostElement(Name name) {
+    List<String> outermostElement(ParsedName name) {
         if (!matches(name)) {
             return List.of();
         }

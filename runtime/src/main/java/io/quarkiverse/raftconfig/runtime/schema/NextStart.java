@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.name.LogLevel;
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.smallrye.config.ConfigMappings.ConfigClass;
@@ -52,7 +52,7 @@ public final class NextStart {
         this.groupsByPrefix = MappingGroup.of(schema, values.validatesUnknown(), config.application()).stream()
                 .collect(Collectors.groupingBy(MappingGroup::prefix));
         Set<String> own = schema.roots().stream().map(MappingRoot::declaredIn).collect(Collectors.toSet());
-        this.platformByPrefix = config.recipe().mappings().stream().filter(it -> !own.contains(it.getType().getName()))
+        this.platformByPrefix = config.builderSettings().mappings().stream().filter(it -> !own.contains(it.getType().getName()))
                 .collect(Collectors.groupingBy(ConfigClass::getPrefix));
         this.pointsByName = schema.declarations().stream().filter(it -> it.has(Trait.INJECTED))
                 .collect(Collectors.groupingBy(Declaration::name));
@@ -73,7 +73,7 @@ public final class NextStart {
                         it -> it.combinesValues() || it instanceof PlatformCheck || it instanceof RecordedStepCheck)) {
             return !checks.isEmpty();
         }
-        HypotheticalState state = ClearState.EMPTY.after(alone);
+        HypotheticalState state = DecryptedState.EMPTY.after(alone);
         return checks.stream().anyMatch(it -> !it.problems(state, true).isEmpty());
     }
 
@@ -106,12 +106,12 @@ public final class NextStart {
 
     private List<StartupCheck> checksFor(List<Change> changes) {
         // Log levels have a check of their own, which is much quicker than the mapping of all log settings.
-        AffectedNames affected = new AffectedNames(changes.stream().filter(it -> !LogLevel.isSetBy(it.name())).toList(),
+        AffectedNames affected = new AffectedNames(changes.stream().filter(it -> !LogLevelNames.isSetBy(it.name())).toList(),
                 dependents);
         Set<String> around = new TreeSet<>();
         affected.names().forEach(name -> {
             around.add("");
-            around.addAll(Name.of(name).beginnings());
+            around.addAll(ParsedName.of(name).beginnings());
         });
         List<StartupCheck> checks = new ArrayList<>();
         Stream.concat(affected.indirect().stream(), affected.revealed().stream()).map(Schema::withoutWildcards).distinct()

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.NavigableSet;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 
@@ -23,8 +23,8 @@ record OneFormCheck(String setting, AffectedNames affected, HypotheticalConfig c
     public List<Violation> problems(HypotheticalState state, boolean quick) {
         return config.showing(state, () -> {
             NavigableSet<String> names = config.listed(Schema.extensionOf(setting));
-            for (Name.Segment segment : Name.of(setting).segments().stream().skip(2).toList()) {
-                boolean isQuoted = segment.kind() == Name.Kind.QUOTED;
+            for (ParsedName.Segment segment : ParsedName.of(setting).segments().stream().skip(2).toList()) {
+                boolean isQuoted = segment.kind() == ParsedName.Kind.QUOTED;
                 String other = segment.before() + (isQuoted ? "." + segment.text() : ".\"" + segment.text() + '"') + ".";
                 if (config.isSet(setting)
                         && names.tailSet(other).stream().takeWhile(it -> it.startsWith(other)).anyMatch(config::isSet)) {

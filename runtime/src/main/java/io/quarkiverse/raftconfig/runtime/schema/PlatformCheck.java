@@ -44,10 +44,10 @@ record PlatformCheck(ConfigClass mapping, AffectedNames affected, Dependents dep
             return "a value of the type that the reference of this setting gives, and all required settings of its group";
         }
         return dependents.rulesOf(mapping.getType()).stream().filter(it -> !holds(it, built))
-                .map(ExtensionStart.MappingRule::expected).findFirst().orElse(null);
+                .map(ExtensionConfigValidator.MappingRule::expected).findFirst().orElse(null);
     }
 
-    private static <T> boolean holds(ExtensionStart.MappingRule<T> rule, Object built) {
+    private static <T> boolean holds(ExtensionConfigValidator.MappingRule<T> rule, Object built) {
         try {
             rule.check().accept(rule.mapping().cast(built));
             return true;

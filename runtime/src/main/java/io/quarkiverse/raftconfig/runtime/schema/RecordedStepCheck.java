@@ -18,7 +18,7 @@ record RecordedStepCheck(Dependents.RecordedStep recorded, AffectedNames affecte
 
     @Override
     public List<Violation> problems(HypotheticalState state, boolean quick) {
-        ExtensionStart.Step step = recorded.step();
+        ExtensionConfigValidator.Step step = recorded.step();
         return config.showing(state, this::succeeds) ? List.of()
                 : affected.names().stream().filter(it -> affected.isWritten(it) && recorded.inputs().contains(it))
                         .map(it -> affected.violation(it,

@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
-import io.quarkiverse.raftconfig.generation.Generation;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
@@ -98,7 +98,7 @@ public final class References {
             }
         }))));
         all.addAll(referenced);
-        all.remove(Name.of(name).withoutProfile());
+        all.remove(ParsedName.of(name).withoutProfile());
         return all.isEmpty() ? Inputs.NONE : new Inputs(Set.copyOf(all), Set.copyOf(referenced));
     }
 
@@ -117,7 +117,7 @@ public final class References {
 
     /** As SmallRye Config does it, but what can't be found is empty. */
     private String expand(String text) {
-        return Generation.CURRENT.expression(text).evaluate((expression, result) -> {
+        return QuarkusCompat.CURRENT.expression(text).evaluate((expression, result) -> {
             String byDefault = expression.hasDefault() ? expression.getExpandedDefault() : "";
             String value = value(expression.getKey());
             result.append(all != null ? ANY : value == null ? byDefault : value);

@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
-import io.quarkiverse.raftconfig.properties.name.Flags;
-import io.quarkiverse.raftconfig.properties.name.LogLevel;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
+import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.OpenedSettings;
-import io.quarkiverse.raftconfig.properties.state.Fingerprint;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.RequestFingerprint;
 
 /** All properties that this build of the application declares. Immutable. */
 public final class Schema {
@@ -71,7 +71,7 @@ public final class Schema {
         this.opensSettings = all.stream().anyMatch(Declaration::isBelowOpenedPrefix);
         this.ownPrefixes = all.stream().filter(it -> it.has(Trait.INJECTED) && it.name().startsWith("quarkus."))
                 .map(it -> extensionOf(it.name())).collect(Collectors.toSet());
-        this.fingerprint = Fingerprint.sha256(text.getBytes(StandardCharsets.UTF_8));
+        this.fingerprint = RequestFingerprint.sha256(text.getBytes(StandardCharsets.UTF_8));
         this.roots = List.copyOf(roots);
         this.mappings = roots.stream().filter(it -> !it.isClass()).toList();
         this.declarations = List.copyOf(declarations);
@@ -126,9 +126,9 @@ public final class Schema {
 
     /** @param name with or without a profile in front; or as it is declared, with wildcards */
     public List<Declaration> declarationsOf(String name) {
-        String plain = Name.of(name).withoutProfile();
+        String plain = ParsedName.of(name).withoutProfile();
         List<Declaration> found = new ArrayList<>(byName.getOrDefault(plain, List.of()));
-        Name parsed = Name.of(plain);
+        ParsedName parsed = ParsedName.of(plain);
         for (Wild it : wild) {
             if (it.pattern.matches(parsed) || it.declaration.name().equals(plain)) {
                 found.add(it.declaration);
@@ -168,7 +168,7 @@ public final class Schema {
     /** Whether Quarkus or a library may read {@code name}, although it is not declared. */
     public boolean isOfPlatform(String name) {
         if (name.startsWith("quarkus.")) {
-            return ownPrefixes.stream().noneMatch(prefix -> Name.isBelow(prefix, name));
+            return ownPrefixes.stream().noneMatch(prefix -> ParsedName.isBelow(prefix, name));
         }
         return libraries.stream().anyMatch(start -> name.regionMatches(true, 0, start, 0, start.length()));
     }
@@ -182,7 +182,7 @@ public final class Schema {
     /** Whether the application declares {@code name}, or has a mapping with a prefix of it. */
     public boolean isRead(String name) {
         for (MappingRoot root : roots) {
-            if (Name.isBelow(root.prefix(), name)) {
+            if (ParsedName.isBelow(root.prefix(), name)) {
                 return true;
             }
         }
@@ -198,7 +198,7 @@ public final class Schema {
 
     /** The innermost element of a list or map in a mapping that contains {@code name}; the plain name if there is none. */
     public String elementAround(String name) {
-        Name plain = Name.of(Name.of(name).withoutProfile());
+        ParsedName plain = ParsedName.of(ParsedName.of(name).withoutProfile());
         return wild.stream().filter(it -> it.declaration.mapped()).map(it -> it.pattern.element(plain)).filter(Objects::nonNull)
                 .min(Comparator.comparing(String::length)).orElse(plain.toString());
     }
@@ -207,10 +207,10 @@ public final class Schema {
      * The outermost element of a list or map in a mapping that contains {@code name}, without quotes; empty if there is none.
      */
     public String outermostElement(String name) {
-        return outermostElements(Name.of(name)).min(Comparator.comparing(String::length)).orElse("");
+        return outermostElements(ParsedName.of(name)).min(Comparator.comparing(String::length)).orElse("");
     }
 
-    private Stream<String> outermostElements(Name name) {
+    private Stream<String> outermostElements(ParsedName name) {
         return wild.stream().filter(it -> it.declaration.mapped()).flatMap(it -> it.pattern.outermostElement(name).stream());
     }
 
@@ -222,7 +222,7 @@ public final class Schema {
         Set<String> parts = new HashSet<>(byName.keySet());
         roots.forEach(it -> parts.addAll(it.constrained()));
         parts.addAll(names);
-        names.stream().map(Name::of).flatMap(this::outermostElements).forEach(parts::add);
+        names.stream().map(ParsedName::of).flatMap(this::outermostElements).forEach(parts::add);
         return parts;
     }
 
@@ -231,7 +231,7 @@ public final class Schema {
      * {@code fees.new.}, if a mapping declares {@code fees.*.percent}.
      */
     public Stream<String> partsBelow(String prefix) {
-        Name parsed = Name.of(prefix);
+        ParsedName parsed = ParsedName.of(prefix);
         return wild.stream().flatMap(it -> Stream.ofNullable(it.pattern.partBelow(parsed)));
     }
 
@@ -240,7 +240,7 @@ public final class Schema {
      * SmallRye Config accepts every name.
      */
     public List<MappingRoot> notMappedBy(String name) {
-        String plain = Name.of(name).withoutProfile();
+        String plain = ParsedName.of(name).withoutProfile();
         // Not a stream: each listing of names calls this for every stored one.
         List<MappingRoot> around = new ArrayList<>();
         for (MappingRoot mapping : mappings) {
@@ -289,14 +289,14 @@ public final class Schema {
 
     /** A name with another profile may belong to an application that lacks these declarations, and keeps a secret there. */
     private boolean isDeclaredNotSecret(String name, @Nullable String application) {
-        String profile = Name.of(name).profile();
+        String profile = ParsedName.of(name).profile();
         List<Declaration> found = profile == null || profile.equals(application) ? declarationsOf(name) : List.of();
         return !found.isEmpty() && found.stream().allMatch(it -> it.has(Trait.FLAG));
     }
 
     /** Whether the application evaluates {@code name} as a feature flag. */
     public boolean isFlag(String name) {
-        return Flags.isName(name) && declarationsOf(name).stream().anyMatch(it -> it.has(Trait.FLAG));
+        return FeatureFlags.isName(name) && declarationsOf(name).stream().anyMatch(it -> it.has(Trait.FLAG));
     }
 
     /** Whether a mapping declares {@code name} as a {@code Secret}. */
@@ -327,13 +327,15 @@ public final class Schema {
         return declaration.type().is(Map.class) && !declaration.has(Trait.ONE_TEXT);
     }
 
-    /** When the application sees a new value of it, by its declarations alone. {@code uses.PropertyUses} knows more. */
+    /**
+     * When the application sees a new value of it, by its declarations alone. {@code uses.PropertyUsageAnalyzer} knows more.
+     */
     public Effect effect(String name) {
         List<Declaration> found = declarationsOf(name);
         if (found.isEmpty()) {
             // Most properties of the platform are not in the schema. It reads them once, but log levels are applied at once.
-            return LogLevel.isSetBy(name) ? Effect.LIVE
-                    : isOfPlatform(Name.of(name).withoutProfile()) ? Effect.RESTART : Effect.UNUSED;
+            return LogLevelNames.isSetBy(name) ? Effect.LIVE
+                    : isOfPlatform(ParsedName.of(name).withoutProfile()) ? Effect.RESTART : Effect.UNUSED;
         }
         return found.stream().anyMatch(Declaration::live) ? Effect.LIVE : Effect.RESTART;
     }

@@ -3,12 +3,12 @@ package io.quarkiverse.raftconfig.runtime.schema;
 import java.util.List;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.properties.name.Passwords;
+import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 
 /** The library of an extension must be able to parse the value of {@code setting}. */
-record ValueCheck(String setting, ExtensionStart.ValueRule rule, AffectedNames affected,
+record ValueCheck(String setting, ExtensionConfigValidator.ValueRule rule, AffectedNames affected,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override
@@ -28,7 +28,7 @@ record ValueCheck(String setting, ExtensionStart.ValueRule rule, AffectedNames a
         try {
             String value = config.value(setting).getValue();
             // A library may log what it can't parse.
-            return value == null || value.isEmpty() || rule.accepts().test(Passwords.replaced(value));
+            return value == null || value.isEmpty() || rule.accepts().test(EmbeddedPasswords.replaced(value));
         } catch (RuntimeException e) {
             return false;
         }

@@ -28,8 +28,8 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.RestrictedNames;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.StoreLimits;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
 import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
@@ -50,19 +50,19 @@ import io.quarkus.runtime.configuration.MemorySize;
  * @param readiness {@code health.readiness}, whose default depends on {@code application}
  * @param mapping all settings as they were read
  * @param initial the values of all settings that were visible when the node started
- * @param given all names below {@code quarkus.raft-config} that are set
+ * @param configured all names below {@code quarkus.raft-config} that are set
  * @param timeLimits those of production, unless a test has stretched them
  */
 public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap<NodeId, String> members,
         @Nullable StatefulSetPods pods, PeerTls tls, @Nullable Path dataDir, Readiness readiness,
-        RaftConfigSettings mapping, Map<String, String> initial, GivenNames given, TimeLimits timeLimits) {
+        RaftConfigSettings mapping, Map<String, String> initial, ConfiguredSettingNames configured, TimeLimits timeLimits) {
     public Settings {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
     }
 
     public Settings withoutMembers() {
         return new Settings(launchMode, nodeId, Collections.emptySortedMap(), null, tls, dataDir, readiness, mapping, initial,
-                given, timeLimits);
+                configured, timeLimits);
     }
 
     public NameRules nameRules(DeclaredNames declared) {
@@ -92,11 +92,11 @@ public record Settings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap
 
     /** The setting {@code application}, or else the name in the token. */
     public Optional<String> application() {
-        return mapping.application().or(() -> Optional.ofNullable(scope()).map(Scope::application));
+        return mapping.application().or(() -> Optional.ofNullable(scope()).map(TokenScope::application));
     }
 
     /** Null unless {@code follow-token} is a token for one application. */
-    public @Nullable Scope scope() {
+    public @Nullable TokenScope scope() {
         return tls.applicationToken() == null ? null : tls.applicationToken().scope();
     }
 

@@ -90,7 +90,7 @@ public final class SettingsReader {
         Set<String> listed = listed(context);
         return new SettingsReader(context, launchMode).checked(
                 mapped(context, RaftConfigSettings.class, "quarkus.raft-config", withElements(context, listed, names())),
-                seen(context, listed), GivenNames.among(listed));
+                seen(context, listed), ConfiguredSettingNames.among(listed));
     }
 
     /** The names that the config sources list. Each call asks all of them. */
@@ -107,7 +107,7 @@ public final class SettingsReader {
 
     private static Map<String, String> seen(ConfigSourceContext context, Set<String> listed) {
         Map<String, String> seen = new TreeMap<>();
-        Stream.concat(names().stream(), PrefixNames.among(listed.iterator()).stream()).forEach(name -> {
+        Stream.concat(names().stream(), PrefixRightsSettings.among(listed.iterator()).stream()).forEach(name -> {
             String value = value(context, name);
             if (value != null) {
                 seen.put(name, value);
@@ -169,7 +169,7 @@ public final class SettingsReader {
                 names.add(list + "[" + i + "]");
             }
         });
-        names.addAll(PrefixNames.among(listed.iterator()));
+        names.addAll(PrefixRightsSettings.among(listed.iterator()));
         return names;
     }
 
@@ -178,7 +178,7 @@ public final class SettingsReader {
         return value == null ? null : value.getValue();
     }
 
-    private Settings checked(RaftConfigSettings settings, Map<String, String> seen, GivenNames given) {
+    private Settings checked(RaftConfigSettings settings, Map<String, String> seen, ConfiguredSettingNames configured) {
         @Nullable
         NodeId nodeId = nodeId(settings);
         StatefulSetPods pods = pods(settings);
@@ -191,7 +191,7 @@ public final class SettingsReader {
         checkApplication(settings);
         checkJoining(settings);
         if (!Settings.isOnItsOwn(launchMode, settings)) {
-            new FollowChecks(settings, tls, context.getProfiles(), this::problem)
+            new FollowerSettingsValidator(settings, tls, context.getProfiles(), this::problem)
                     .check(!launchMode.isDevOrTest() && isBlank("follow"));
         }
         if (Settings.followsInDevMode(launchMode, settings) && settings.follow().isEmpty()) {
@@ -210,7 +210,7 @@ public final class SettingsReader {
                     + String.join("\n  - ", problems.values()), new TreeSet<>(problems.keySet()));
         }
         return new Settings(launchMode, nodeId, members, pods, tls, dataDir(settings), readiness(settings, tls), settings, seen,
-                given, TimeLimits.ofThisProcess());
+                configured, TimeLimits.ofThisProcess());
     }
 
     private Readiness readiness(RaftConfigSettings settings, PeerTls tls) {

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 import io.quarkiverse.raftconfig.RevisionCompacted;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
 /**
@@ -16,7 +16,7 @@ import io.quarkus.runtime.configuration.ConfigurationException;
  *
  * @param setting {@code startup.values}
  */
-public record StartupValues(String setting, Supplier<SeenState> state) {
+public record StartupValues(String setting, Supplier<StateWithTrial> state) {
 
     private static final String ALL = "all";
     private static final String NONE = "none";
@@ -38,20 +38,20 @@ public record StartupValues(String setting, Supplier<SeenState> state) {
      * @param present the current state of the node
      * @throws ConfigurationException if this node does not have that revision
      */
-    public static StartupValues of(String setting, Supplier<SeenState> present) {
+    public static StartupValues of(String setting, Supplier<StateWithTrial> present) {
         if (areAll(setting)) {
             return new StartupValues(setting, present);
         } else if (setting.equals(NONE)) {
-            SeenState nothing = ClearState.EMPTY.seen();
+            StateWithTrial nothing = DecryptedState.EMPTY.seen();
             return new StartupValues(setting, () -> nothing);
         }
         long revision = revision(setting);
-        SeenState now = present.get();
+        StateWithTrial now = present.get();
         if (revision > now.revision()) {
             throw notThere(setting, "the newest that this node has is " + now.revision());
         }
         try {
-            SeenState then = now.committed().asOf(revision).seen();
+            StateWithTrial then = now.committed().asOf(revision).seen();
             return new StartupValues(setting, () -> then);
         } catch (RevisionCompacted e) {
             throw notThere(setting, "it is no longer kept; the oldest that this node has is " + (e.oldestRevision() - 1));

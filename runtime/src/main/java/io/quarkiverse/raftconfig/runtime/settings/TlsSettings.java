@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
-import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFiles;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.raft.codec.SharedSecret;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Peer.Identity;
 import io.quarkus.tls.runtime.config.TlsBucketConfig;
@@ -71,7 +71,7 @@ public final class TlsSettings {
         Optional.ofNullable(files).map(TlsFiles::problem)
                 .ifPresent(problem -> problems.accept("peer.tls-configuration-name", problem));
         return new PeerTls(secret, previous,
-                token.filter(it -> !ApplicationToken.hasPrefix(it)).map(it -> parsed(it, FollowToken::parse, problems))
+                token.filter(it -> !ApplicationToken.hasPrefix(it)).map(it -> parsed(it, SharedFollowerToken::parse, problems))
                         .orElse(null),
                 token.filter(ApplicationToken::hasPrefix).map(it -> parsed(it, ApplicationToken::parse, problems)).orElse(null),
                 files,
@@ -92,7 +92,7 @@ public final class TlsSettings {
 
     /** @param name of the TLS configuration */
     static TlsFiles files(String name, ConfigSourceContext context) {
-        String prefix = "quarkus.tls." + Name.segment(name);
+        String prefix = "quarkus.tls." + ParsedName.segment(name);
         return new TlsFiles(prefix, SettingsReader.mapped(context, TlsBucketConfig.class, prefix, names(context, prefix)));
     }
 
@@ -103,10 +103,10 @@ public final class TlsSettings {
     private static Set<String> names(ConfigSourceContext context, String prefix) {
         Set<String> settings = ConfigClass.configClass(TlsBucketConfig.class, prefix).getProperties().keySet();
         Set<String> names = SettingsReader.withElements(context, SettingsReader.listed(context), settings);
-        List<String> variables = names.stream().map(GivenNames::dotted).toList();
+        List<String> variables = names.stream().map(ConfiguredSettingNames::dotted).toList();
         for (String setting : settings) {
             // The one map is that of keys in PEM files, which are numbered or named.
-            Pattern variable = Pattern.compile(GivenNames.dotted(setting).replace(".pem.", ".pem.([^.]+)."));
+            Pattern variable = Pattern.compile(ConfiguredSettingNames.dotted(setting).replace(".pem.", ".pem.([^.]+)."));
             Stream<String> candidates = !setting.contains(".pem.*.") ? Stream.of(setting)
                     : variables.stream().map(variable::matcher).filter(Matcher::matches)
                             .map(it -> setting.replace("*", it.group(1)));

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 
 /** A live value. It is read again when a property that it depends on has changed. */
 final class CachedValue<T> implements LiveValue<T> {
@@ -20,8 +20,8 @@ final class CachedValue<T> implements LiveValue<T> {
     private volatile Read<T> read;
     private volatile @Nullable RejectedValues rejection;
     /** The read that has returned the value. */
-    private volatile Reading used;
-    private Reading reading;
+    private volatile LiveValueRead used;
+    private LiveValueRead valueRead;
 
     /** @param isTried whether it may be made from a tried value */
     private record Read<T>(T value, boolean isTried) {
@@ -35,21 +35,21 @@ final class CachedValue<T> implements LiveValue<T> {
      * @param reader reads it from the application's configuration
      * @throws RuntimeException of {@code reader}: if there is no valid value yet
      */
-    CachedValue(String property, String description, RaftConfigSource source, Supplier<T> reader, SeenState state) {
+    CachedValue(String property, String description, RaftConfigSource source, Supplier<T> reader, StateWithTrial state) {
         this.property = property;
         this.description = description;
         this.source = source;
         this.reader = reader;
-        this.reading = new Reading(state);
-        this.read = new Read<>(source.read(reading, reader), state.hasTrial());
-        this.used = reading;
+        this.valueRead = new LiveValueRead(state);
+        this.read = new Read<>(source.read(valueRead, reader), state.hasTrial());
+        this.used = valueRead;
     }
 
     @Override
     public T get() {
         // A bean that is being created gets the value of its state, and depends on it.
         Read<T> last = read;
-        return source.isRecording() || (last.isTried && source.runsLastingCode()) ? reader.get() : last.value;
+        return source.isRecording() || (last.isTried && source.runsKeepingCode()) ? reader.get() : last.value;
     }
 
     boolean hasRead(String name) {
@@ -67,20 +67,20 @@ final class CachedValue<T> implements LiveValue<T> {
     }
 
     /** @param state ignored if it is older than the last one */
-    synchronized void update(SeenState state) {
-        Reading last = reading;
+    synchronized void update(StateWithTrial state) {
+        LiveValueRead last = valueRead;
         if (!last.isOutdatedBy(state)) {
             return;
         }
-        reading = new Reading(state);
+        valueRead = new LiveValueRead(state);
         try {
-            T value = source.read(reading, reader);
-            read = new Read<>(value, state.hasTrial() && !reading.changed(state.committed().seen()).isEmpty());
-            used = reading;
+            T value = source.read(valueRead, reader);
+            read = new Read<>(value, state.hasTrial() && !valueRead.changed(state.committed().seen()).isEmpty());
+            used = valueRead;
             rejection = null;
         } catch (Throwable e) {
             // Converters of applications may throw anything, and their messages may contain the value.
-            rejection = new RejectedValues(description, e.getClass().getName(), reading.changedSince(used), property);
+            rejection = new RejectedValues(description, e.getClass().getName(), valueRead.changedSince(used), property);
             List<String> changed = last.changed(state);
             RaftConfigLog.LOG.liveValueStale(description, state.revision(),
                     changed.isEmpty() ? "the names of properties" : String.join(", ", changed), e.getClass().getName());

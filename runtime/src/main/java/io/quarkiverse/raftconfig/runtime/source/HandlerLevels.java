@@ -16,7 +16,7 @@ import org.jboss.logmanager.handlers.FileHandler;
 import org.jboss.logmanager.handlers.SocketHandler;
 import org.jboss.logmanager.handlers.SyslogHandler;
 
-import io.quarkiverse.raftconfig.properties.name.LogLevel;
+import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.smallrye.config.ConfigValue;
 
 /**
@@ -42,7 +42,7 @@ final class HandlerLevels {
         KINDS.forEach((kind, type) -> {
             ConfigValue setting = config.apply("quarkus.log." + kind + ".level");
             String value = setting.getValue();
-            Level now = value == null || !LogLevel.isValue(value) ? Level.ALL : LogLevel.parse(value);
+            Level now = value == null || !LogLevelNames.isValue(value) ? Level.ALL : LogLevelNames.parse(value);
             Level before = levels.computeIfAbsent(kind, first -> now);
             boolean wasStored = stored.remove(kind);
             if (RaftConfigSource.NAME.equals(setting.getSourceName())) {

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 
 /** A part of the application that gets new values while it runs, such as its live values or its beans. Thread-safe. */
 public interface LivePart {
@@ -13,7 +13,7 @@ public interface LivePart {
      *
      * @return completes when the part uses the values, or has failed to
      */
-    CompletableFuture<Void> update(SeenState state);
+    CompletableFuture<Void> update(StateWithTrial state);
 
     /**
      * Whether this part has read {@code name}, and reads it again after a change.

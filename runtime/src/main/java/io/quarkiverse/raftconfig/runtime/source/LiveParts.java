@@ -12,16 +12,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
 /**
  * The one list of all live values, beans and settings of this application. Thread-safe.
  */
 public final class LiveParts implements ConfigClient.LiveApplication {
-    private final Supplier<SeenState> state;
+    private final Supplier<StateWithTrial> state;
     private final List<String> profiles;
     private final Executor notifier;
     private final List<LivePart> parts;
@@ -31,7 +31,7 @@ public final class LiveParts implements ConfigClient.LiveApplication {
      * @param profiles whose stored properties it reads
      * @param parts in the order in which they get a change
      */
-    public LiveParts(Supplier<SeenState> state, List<String> profiles, Executor notifier, LivePart... parts) {
+    public LiveParts(Supplier<StateWithTrial> state, List<String> profiles, Executor notifier, LivePart... parts) {
         this.state = state;
         this.profiles = profiles;
         this.notifier = notifier;
@@ -43,7 +43,7 @@ public final class LiveParts implements ConfigClient.LiveApplication {
     }
 
     /** See {@link LivePart#update}. */
-    public CompletableFuture<Void> update(SeenState changed) {
+    public CompletableFuture<Void> update(StateWithTrial changed) {
         return CompletableFuture.allOf(parts.stream().map(it -> it.update(changed)).toArray(CompletableFuture<?>[]::new));
     }
 
@@ -75,18 +75,18 @@ public final class LiveParts implements ConfigClient.LiveApplication {
             return null;
         }
         Stream<String> others = state.get().properties().keySet().stream()
-                .filter(name -> isRead(name) && place.names().contains(Name.of(name).withoutProfile()));
+                .filter(name -> isRead(name) && place.names().contains(ParsedName.of(name).withoutProfile()));
         return new RejectedValues(ofWrite.place(), ofWrite.reason(),
                 Stream.concat(ofWrite.names().stream(), others).distinct().toList());
     }
 
     private boolean isRead(String name) {
-        return Name.of(name).isReadWith(profiles);
+        return ParsedName.of(name).isReadWith(profiles);
     }
 
     /** All stored names, if the history does not have that revision. */
     private Collection<String> changedBy(long revision) {
-        ClearState committed = state.get().committed();
+        DecryptedState committed = state.get().committed();
         if (revision == 0 || revision > committed.revision()) {
             return List.of();
         } else if (!committed.reaches(revision - 1)) {

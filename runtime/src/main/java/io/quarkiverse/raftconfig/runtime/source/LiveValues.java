@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
@@ -27,9 +27,9 @@ import io.smallrye.config.inject.ConfigProducerUtil;
  */
 public final class LiveValues implements LivePart {
     private final RaftConfigSource source;
-    private final Supplier<SeenState> state;
+    private final Supplier<StateWithTrial> state;
     private final SmallRyeConfig config;
-    private final ConfigRecipe recipe;
+    private final ConfigBuilderSettings builderSettings;
     private final ClassLoader application;
     private final ConfigValidator validator;
     /** One for each distinct declaration. */
@@ -42,17 +42,18 @@ public final class LiveValues implements LivePart {
      * @param source is one of the sources of {@code config}
      * @param state what {@code source} shows
      * @param config of the application
-     * @param recipe by which {@code config} was built
+     * @param builderSettings by which {@code config} was built
      * @param application loads the application's classes
      * @param validator checks the constraints of mappings
      */
-    public LiveValues(RaftConfigSource source, Supplier<SeenState> state, SmallRyeConfig config, ConfigRecipe recipe,
+    public LiveValues(RaftConfigSource source, Supplier<StateWithTrial> state, SmallRyeConfig config,
+            ConfigBuilderSettings builderSettings,
             ClassLoader application,
             ConfigValidator validator) {
         this.source = source;
         this.state = state;
         this.config = config;
-        this.recipe = recipe;
+        this.builderSettings = builderSettings;
         this.application = application;
         this.validator = validator;
     }
@@ -91,7 +92,7 @@ public final class LiveValues implements LivePart {
 
     /** Also refreshes the cached names. Without that, maps and lists would not get new elements. */
     @Override
-    public CompletableFuture<Void> update(SeenState state) {
+    public CompletableFuture<Void> update(StateWithTrial state) {
         refreshNames(state);
         values.values().forEach(it -> it.update(state));
         return CompletableFuture.completedFuture(null);
@@ -107,20 +108,20 @@ public final class LiveValues implements LivePart {
         return values.values().stream().flatMap(it -> Stream.ofNullable(it.rejection()));
     }
 
-    /** If this thread records {@link Inputs}, they now include which names there are below {@code prefix}. */
+    /** If this thread records {@link RecordedInputs}, they now include which names there are below {@code prefix}. */
     public void dependOnNamesBelow(String prefix) {
         source.lists(prefix);
-        source.profiles(config).forEach(it -> source.lists(prefix.isEmpty() ? "%" + it : Name.withProfile(it, prefix)));
+        source.profiles(config).forEach(it -> source.lists(prefix.isEmpty() ? "%" + it : ParsedName.withProfile(it, prefix)));
     }
 
     /** Refreshes the names that the configuration has cached with those of {@code state}. Ignores an older state. */
-    public synchronized void refreshNames(SeenState state) {
+    public synchronized void refreshNames(StateWithTrial state) {
         source.refreshNames(state, config);
     }
 
     /** Uses the newest state, even if {@link #update} was not called for it yet. */
     private synchronized LiveValue<?> value(Key key, String description, Supplier<?> reader) {
-        SeenState now = state.get();
+        StateWithTrial now = state.get();
         refreshNames(now);
         CachedValue<?> value = values.computeIfAbsent(key, it -> new CachedValue<>(key.name, description, source, reader, now));
         value.update(now);
@@ -150,6 +151,6 @@ public final class LiveValues implements LivePart {
     }
 
     private SmallRyeConfigBuilder builder(Iterable<String> names, Function<String, @Nullable ConfigValue> values) {
-        return recipe.applyTo(new ResolvedSource(names, values).builder(application, validator), config);
+        return builderSettings.applyTo(new ResolvedSource(names, values).builder(application, validator), config);
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.Converter;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.LogLevel;
+import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
@@ -30,7 +30,7 @@ record LogHandlers(Function<String, ConfigValue> config) {
         List<ConfigValue> levels = new ArrayList<>();
         for (String handler : handlers(category)) {
             ConfigValue handlerLevel = config.apply(handler + "level");
-            if (handlerLevel.getValue() == null || !LogLevel.isValue(handlerLevel.getValue())
+            if (handlerLevel.getValue() == null || !LogLevelNames.isValue(handlerLevel.getValue())
                     || number(handlerLevel) <= level.intValue()) {
                 return null;
             }
@@ -40,7 +40,7 @@ record LogHandlers(Function<String, ConfigValue> config) {
     }
 
     private static int number(ConfigValue level) {
-        return LogLevel.parse(level.getValue()).intValue();
+        return LogLevelNames.parse(level.getValue()).intValue();
     }
 
     /** The prefixes of the settings of those that get the lines of {@code category}. */

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.name.LogLevel;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 
@@ -51,12 +51,12 @@ public final class LogLevels implements LivePart {
 
     /** @param state that the configuration has taken up */
     @Override
-    public synchronized CompletableFuture<Void> update(SeenState state) {
+    public synchronized CompletableFuture<Void> update(StateWithTrial state) {
         Set<String> now = new TreeSet<>();
-        Stream.concat(Stream.of(""), source.profiles(config).stream().map(profile -> Name.withProfile(profile, "")))
+        Stream.concat(Stream.of(""), source.profiles(config).stream().map(profile -> ParsedName.withProfile(profile, "")))
                 .flatMap(profile -> new ConfigTable(state.revision(), state.properties())
                         .below(profile + "quarkus.log.").properties().values().stream())
-                .flatMap(it -> Stream.ofNullable(LogLevel.category(it.name()))).forEach(now::add);
+                .flatMap(it -> Stream.ofNullable(LogLevelNames.category(it.name()))).forEach(now::add);
         Set<String> changed = new TreeSet<>(replicated);
         changed.addAll(now);
         if (isFirst || !changed.isEmpty()) {
@@ -73,7 +73,7 @@ public final class LogLevels implements LivePart {
 
     @Override
     public boolean rereads(String name) {
-        return LogLevel.isSetBy(name);
+        return LogLevelNames.isSetBy(name);
     }
 
     @Override
@@ -88,7 +88,7 @@ public final class LogLevels implements LivePart {
 
     private Level level(String category, ConfigValue level) {
         ConfigValue least = hidden(category, level.getValue());
-        return LogLevel.parse(least == null ? level.getValue() : least.getValue());
+        return LogLevelNames.parse(least == null ? level.getValue() : least.getValue());
     }
 
     /**
@@ -97,19 +97,20 @@ public final class LogLevels implements LivePart {
      */
     @Nullable
     ConfigValue hidden(Property property) {
-        String category = LogLevel.category(property.name());
-        if (category == null || !LogLevel.isValue(property.value())) {
+        String category = LogLevelNames.category(property.name());
+        if (category == null || !LogLevelNames.isValue(property.value())) {
             return null;
         }
-        ConfigValue handler = new LogHandlers(this::value).dropping(category, LogLevel.parse(property.value()));
+        ConfigValue handler = new LogHandlers(this::value).dropping(category, LogLevelNames.parse(property.value()));
         ConfigValue least = hidden(category, property.value());
         return Stream.of(least, handler).filter(Objects::nonNull)
-                .max(Comparator.comparingInt(it -> LogLevel.parse(it.getValue()).intValue())).orElse(null);
+                .max(Comparator.comparingInt(it -> LogLevelNames.parse(it.getValue()).intValue())).orElse(null);
     }
 
     private @Nullable ConfigValue hidden(String category, String level) {
         ConfigValue least = inherited(category, MIN_LEVEL);
-        return least != null && LogLevel.parse(level).intValue() < LogLevel.parse(least.getValue()).intValue() ? least : null;
+        return least != null && LogLevelNames.parse(level).intValue() < LogLevelNames.parse(least.getValue()).intValue() ? least
+                : null;
     }
 
     /** The setting of {@code category}, or of the next category above that has one. */
@@ -125,7 +126,7 @@ public final class LogLevels implements LivePart {
                 : category.indexOf('.') >= 0 ? List.of("quarkus.log.category.\"" + category + "\"." + setting)
                         : List.of("quarkus.log.category.\"" + category + "\"." + setting,
                                 "quarkus.log.category." + category + "." + setting);
-        return names.stream().map(this::value).filter(it -> it.getValue() != null && LogLevel.isValue(it.getValue()))
+        return names.stream().map(this::value).filter(it -> it.getValue() != null && LogLevelNames.isValue(it.getValue()))
                 .max(Comparator.comparingInt(ConfigValue::getConfigSourceOrdinal).thenComparing(this::isOfApplication))
                 .orElse(null);
     }
@@ -136,6 +137,6 @@ public final class LogLevels implements LivePart {
     }
 
     private ConfigValue value(String name) {
-        return SeenReads.unseen(() -> config.getConfigValue(name));
+        return ConfigReadTracker.unseen(() -> config.getConfigValue(name));
     }
 }

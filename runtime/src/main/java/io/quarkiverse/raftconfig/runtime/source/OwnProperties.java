@@ -13,7 +13,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ApplicationState;
 import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
@@ -35,19 +35,20 @@ public final class OwnProperties {
     private final String prefix;
     /** Empty, and one for each active profile. The name of the application may be one of these too. */
     private final List<String> activePrefixes;
-    private final Forms forms;
+    private final CollectionSyntax syntax;
     private final Function<String, List<String>> namesOfSetting;
 
     /**
      * @param profiles that are active
      * @param namesOfSetting for a name of a setting of Quarkus, all its names, with the same profile
      */
-    public OwnProperties(String application, List<String> profiles, Forms forms,
+    public OwnProperties(String application, List<String> profiles, CollectionSyntax syntax,
             Function<String, List<String>> namesOfSetting) {
         this.application = application;
-        this.prefix = Name.withProfile(application, "");
-        this.activePrefixes = Stream.concat(Stream.of(""), profiles.stream().map(it -> Name.withProfile(it, ""))).toList();
-        this.forms = forms;
+        this.prefix = ParsedName.withProfile(application, "");
+        this.activePrefixes = Stream.concat(Stream.of(""), profiles.stream().map(it -> ParsedName.withProfile(it, "")))
+                .toList();
+        this.syntax = syntax;
         this.namesOfSetting = namesOfSetting;
     }
 
@@ -102,7 +103,7 @@ public final class OwnProperties {
 
     /** Null unless {@code name} has no profile, or an active one. */
     private @Nullable String plainIfActive(String name) {
-        String plain = Name.of(name).withoutProfile();
+        String plain = ParsedName.of(name).withoutProfile();
         return activePrefixes.contains(name.substring(0, name.length() - plain.length())) ? plain : null;
     }
 
@@ -118,19 +119,19 @@ public final class OwnProperties {
             return null;
         }
         String own = prefix + plain;
-        for (String list : Name.of(own).listsAround()) {
+        for (String list : ParsedName.of(own).listsAround()) {
             Property element = first(list + "[0]", state);
             if (element != null) {
                 return element;
             }
         }
-        for (String around : forms.wholes(own)) {
+        for (String around : syntax.wholes(own)) {
             Property whole = state.find(around);
-            if (whole != null && !forms.mapsOfElements().test(around) && forms.inFrontOf(whole, state) == null) {
+            if (whole != null && !syntax.mapsOfElements().test(around) && syntax.inFrontOf(whole, state) == null) {
                 return whole;
             }
         }
-        Property element = forms.maps().test(own) ? forms.newestElement(own, state) : null;
+        Property element = syntax.maps().test(own) ? syntax.newestElement(own, state) : null;
         return element != null ? element
                 : namesOfSetting.apply(own).stream().filter(it -> !it.equals(own)).map(state::find).filter(Objects::nonNull)
                         .findFirst().orElse(null);
@@ -138,26 +139,27 @@ public final class OwnProperties {
 
     /** The shared properties of {@code state} that the own property called {@code name} hides. */
     public List<Property> hiddenBy(String name, ApplicationState state) {
-        String plain = Name.of(name).withoutProfile();
-        String root = Name.of(plain).root();
+        String plain = ParsedName.of(name).withoutProfile();
+        String root = ParsedName.of(plain).root();
         return activePrefixes.stream().map(it -> it + root)
                 .flatMap(whole -> Stream.concat(Stream.ofNullable(state.find(whole)),
                         state.properties().subMap(whole + "[", whole + "[" + Character.MAX_VALUE).values().stream()))
                 .filter(shared -> {
                     Property inFront = inFrontOf(shared.name(), state);
                     return inFront != null ? inFront.name().equals(name)
-                            : Name.of(shared.name()).withoutProfile().equals(plain);
+                            : ParsedName.of(shared.name()).withoutProfile().equals(plain);
                 }).toList();
     }
 
     /** Whether {@code name} is an own property whose write can hide or reveal shared elements of a list. */
     public boolean isElement(String name) {
-        return name.startsWith(prefix) && !Name.of(name).listsAround().isEmpty();
+        return name.startsWith(prefix) && !ParsedName.of(name).listsAround().isEmpty();
     }
 
     /** The elements of shared lists that a write of the names {@code written} hides or reveals. */
     public List<Property> hiddenInOne(ApplicationState before, ApplicationState after, List<String> written) {
-        return written.stream().filter(it -> it.startsWith(prefix)).map(it -> Name.of(it.substring(prefix.length())).root())
+        return written.stream().filter(it -> it.startsWith(prefix))
+                .map(it -> ParsedName.of(it.substring(prefix.length())).root())
                 .distinct().flatMap(root -> activePrefixes.stream().map(it -> it + root + "["))
                 .flatMap(list -> after.properties().subMap(list, list + Character.MAX_VALUE).values().stream())
                 .filter(it -> (inFrontOf(it.name(), before) == null) != (inFrontOf(it.name(), after) == null)).toList();

@@ -19,11 +19,11 @@ import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 
 /**
  * Which stored property the application reads for each name.
@@ -31,7 +31,7 @@ import io.quarkiverse.raftconfig.properties.state.SeenState;
  * @param profiles whose stored properties it reads; the first one wins
  * @param state that it sees now
  */
-public record ProfileView(RaftConfigSource source, List<String> profiles, Supplier<SeenState> state)
+public record ProfileView(RaftConfigSource source, List<String> profiles, Supplier<StateWithTrial> state)
         implements
             ApplicationView {
 
@@ -68,8 +68,8 @@ public record ProfileView(RaftConfigSource source, List<String> profiles, Suppli
 
     /** The properties at {@code revision}; the present ones if the history no longer has it. */
     private HypotheticalState around(long revision) {
-        ClearState now = state.get().committed();
-        ClearState then = revision < now.revision() && now.reaches(revision) ? now.asOf(revision) : now;
+        DecryptedState now = state.get().committed();
+        DecryptedState then = revision < now.revision() && now.reaches(revision) ? now.asOf(revision) : now;
         return then.seen().hypothetical();
     }
 
@@ -84,13 +84,13 @@ public record ProfileView(RaftConfigSource source, List<String> profiles, Suppli
     }
 
     private Stream<String> plainNames(Stream<String> stored) {
-        return stored.map(Name::of).filter(name -> name.isReadWith(profiles))
-                .map(Name::withoutProfile).distinct();
+        return stored.map(ParsedName::of).filter(name -> name.isReadWith(profiles))
+                .map(ParsedName::withoutProfile).distinct();
     }
 
     /** The property that wins, with the name {@code plain}; null if there is none. */
     private @Nullable Property read(String plain, HypotheticalState stored) {
-        return Stream.concat(profiles.stream().map(profile -> Name.withProfile(profile, plain)), Stream.of(plain))
+        return Stream.concat(profiles.stream().map(profile -> ParsedName.withProfile(profile, plain)), Stream.of(plain))
                 .filter(name -> source.shows(stored, name)).findFirst().map(stored::find)
                 .map(it -> new Property(plain, it.value(), it.revision(), it.createdRevision(), it.version(), it.modifiedBy(),
                         it.modifiedAt(), it.comment()))

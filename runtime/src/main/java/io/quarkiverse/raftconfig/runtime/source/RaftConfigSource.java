@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.generation.Generation;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.compat.QuarkusCompat;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ApplicationState;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.smallrye.config.SecretKeys;
 import io.smallrye.config.SmallRyeConfig;
 
@@ -34,7 +34,7 @@ import io.smallrye.config.SmallRyeConfig;
  * The properties that this node has applied, as a config source. A lookup never blocks and never fails, and works without a
  * leader: a cluster that is not available never looks like a missing property.
  * <p>
- * A list or map that was written in two forms is shown in the later one ({@link Forms}).
+ * A list or map that was written in two forms is shown in the later one ({@link CollectionSyntax}).
  * <p>
  * Protected names are hidden even if the store has them, because of an older version or another setting. Expressions in values
  * are not expanded: with them, a writer of properties could read the application's secrets.
@@ -47,47 +47,47 @@ public final class RaftConfigSource implements ConfigSource {
 
     public static final String NAME = "raft-config";
 
-    private static final SeenState NOTHING = ClearState.EMPTY.seen();
+    private static final StateWithTrial NOTHING = DecryptedState.EMPTY.seen();
 
     /** Set while a thread reads a fixed state. */
-    private static final ThreadLocal<@Nullable Reading> READING = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable LiveValueRead> CURRENT_READ = new ThreadLocal<>();
 
-    private final Supplier<SeenState> state;
+    private final Supplier<StateWithTrial> state;
     private final Predicate<String> protectedNames;
     private final Predicate<String> unlistedNames;
     private final Executor background;
     private final Map<String, Boolean> verdicts = new ConcurrentHashMap<>();
     private final Reads reads = new Reads();
     private final AtomicBoolean indexing = new AtomicBoolean();
-    /** How many threads record {@link Inputs} now. */
+    /** How many threads record {@link RecordedInputs} now. */
     private final AtomicInteger recordings = new AtomicInteger();
     private volatile Index newestIndex;
     private final int ordinal;
     private final boolean expressions;
-    private final Forms forms;
+    private final CollectionSyntax syntax;
     private final @Nullable OwnProperties own;
-    private final LastValues lastValues;
+    private final RemovedElementValues removedValues;
     private volatile BothForms bothForms = new BothForms(NOTHING.version(), Set.of());
     /** How the names were read that the configuration has cached. */
-    private volatile @Nullable Reading namesRead;
-    private volatile BooleanSupplier isLastingCode = () -> false;
+    private volatile @Nullable LiveValueRead namesRead;
+    private volatile BooleanSupplier isKeepingCode = () -> false;
 
     /** For an application without a name. */
-    public RaftConfigSource(Supplier<SeenState> state, Predicate<String> protectedNames,
-            Predicate<String> unlistedNames, Forms forms, int ordinal, boolean expressions, Executor background) {
-        this(state, protectedNames, unlistedNames, forms, null, ordinal, expressions, background, TimeLimits.PRODUCTION);
+    public RaftConfigSource(Supplier<StateWithTrial> state, Predicate<String> protectedNames,
+            Predicate<String> unlistedNames, CollectionSyntax syntax, int ordinal, boolean expressions, Executor background) {
+        this(state, protectedNames, unlistedNames, syntax, null, ordinal, expressions, background, TimeLimits.PRODUCTION);
     }
 
     /**
      * @param state returns the applied state, without blocking
      * @param protectedNames true for protected names
      * @param unlistedNames true for names that are not listed, though a lookup returns their values
-     * @param own null if the application has no name. Otherwise the configuration needs a {@link NamesInterceptor}
+     * @param own null if the application has no name. Otherwise the configuration needs a {@link NameListingInterceptor}
      * @param expressions whether the application's configuration expands expressions (MP Config §5.1.4)
      * @param background runs slow tasks, so that readers don't wait; it may drop a task, and must not throw
      */
-    public RaftConfigSource(Supplier<SeenState> state, Predicate<String> protectedNames, Predicate<String> unlistedNames,
-            Forms forms, @Nullable OwnProperties own, int ordinal, boolean expressions, Executor background,
+    public RaftConfigSource(Supplier<StateWithTrial> state, Predicate<String> protectedNames, Predicate<String> unlistedNames,
+            CollectionSyntax syntax, @Nullable OwnProperties own, int ordinal, boolean expressions, Executor background,
             TimeLimits limits) {
         this.state = state;
         this.protectedNames = protectedNames;
@@ -95,29 +95,29 @@ public final class RaftConfigSource implements ConfigSource {
         this.ordinal = ordinal;
         this.expressions = expressions;
         this.background = background;
-        this.forms = forms;
+        this.syntax = syntax;
         this.own = own;
-        SeenState now = state.get();
+        StateWithTrial now = state.get();
         this.newestIndex = new Index(now, values(now));
-        this.lastValues = new LastValues(this::shown, forms, state, this::mayMissNames, shownIn(now), limits);
+        this.removedValues = new RemovedElementValues(this::shown, syntax, state, this::mayMissNames, shownIn(now), limits);
     }
 
     /** Must be added to the same configuration. Without it, readers of a list or map fail when an element is removed. */
     public ConfigSource lastValues() {
-        return lastValues;
+        return removedValues;
     }
 
     @Override
     public @Nullable String getValue(String propertyName) {
-        Reading reading = READING.get();
-        if (reading != null) {
-            String value = visible(reading.find(propertyName), reading.state());
+        LiveValueRead valueRead = CURRENT_READ.get();
+        if (valueRead != null) {
+            String value = visible(valueRead.find(propertyName), valueRead.state());
             // The trial may have ended since the reading began.
-            boolean mayBeTried = reading.isOfApplication() && reading.state() instanceof SeenState begun
+            boolean mayBeTried = valueRead.isOfApplication() && valueRead.state() instanceof StateWithTrial begun
                     && (begun.hasTrial() || state.get().hasTrial());
             return mayBeTried ? unlessOnlyTried(propertyName, value, state.get()) : value;
         }
-        SeenState now = state.get();
+        StateWithTrial now = state.get();
         if (now.hasTrial()) {
             return unlessOnlyTried(propertyName, valueIn(now, propertyName), now);
         }
@@ -132,19 +132,19 @@ public final class RaftConfigSource implements ConfigSource {
     }
 
     /** Returns the stored value in place of a tried one, if this thread would keep it after the trial. */
-    private @Nullable String unlessOnlyTried(String name, @Nullable String value, SeenState now) {
+    private @Nullable String unlessOnlyTried(String name, @Nullable String value, StateWithTrial now) {
         String stored = valueIn(now.committed().seen(), name);
-        return !Objects.equals(value, stored) && runsLastingCode() ? stored : value;
+        return !Objects.equals(value, stored) && runsKeepingCode() ? stored : value;
     }
 
     /** @param lastingCode whether the result of the code on the calling thread lasts until a restart. It may be slow */
     public void hideTrialsFrom(BooleanSupplier lastingCode) {
-        isLastingCode = lastingCode;
+        isKeepingCode = lastingCode;
     }
 
     /** Whether this thread must get no tried values. Only call it if there are any. */
-    public boolean runsLastingCode() {
-        return isLastingCode.getAsBoolean();
+    public boolean runsKeepingCode() {
+        return isKeepingCode.getAsBoolean();
     }
 
     /** What a lookup of {@code name} returns in {@code state}. */
@@ -163,7 +163,7 @@ public final class RaftConfigSource implements ConfigSource {
             return ofApplication;
         }
         BothForms known = bothForms;
-        return known.areOf(state) && !known.properties.contains(property.name()) ? null : forms.inFrontOf(property, state);
+        return known.areOf(state) && !known.properties.contains(property.name()) ? null : syntax.inFrontOf(property, state);
     }
 
     /** Searched once after each change of names, by the thread that reads them. */
@@ -172,16 +172,16 @@ public final class RaftConfigSource implements ConfigSource {
         if (known.areOf(state)) {
             return known.properties;
         }
-        Set<String> found = forms.inBothForms(state.properties());
+        Set<String> found = syntax.inBothForms(state.properties());
         // The result for NOTHING would evict that for the real state.
-        if (state instanceof SeenState seen && state != NOTHING) {
+        if (state instanceof StateWithTrial seen && state != NOTHING) {
             bothForms = new BothForms(seen.version(), found);
         }
         return found;
     }
 
-    Forms forms() {
-        return forms;
+    CollectionSyntax syntax() {
+        return syntax;
     }
 
     /** Null if the application has no name. */
@@ -201,8 +201,8 @@ public final class RaftConfigSource implements ConfigSource {
      */
     @Nullable
     String hiddenBy(String name) {
-        Reading reading = READING.get();
-        ApplicationState now = reading == null ? state.get() : reading.state();
+        LiveValueRead valueRead = CURRENT_READ.get();
+        ApplicationState now = valueRead == null ? state.get() : valueRead.state();
         Property property = now.find(name);
         Property winner = property == null ? null : inFrontOf(property, now);
         return winner == null ? null : winner.name();
@@ -226,8 +226,8 @@ public final class RaftConfigSource implements ConfigSource {
     @Override
     public Set<String> getPropertyNames() {
         lists("");
-        Reading reading = READING.get();
-        return names(reading != null ? reading.state() : state.get());
+        LiveValueRead valueRead = CURRENT_READ.get();
+        return names(valueRead != null ? valueRead.state() : state.get());
     }
 
     private Set<String> names(ApplicationState state) {
@@ -239,7 +239,7 @@ public final class RaftConfigSource implements ConfigSource {
     private Map<String, Property> shownIn(ApplicationState state) {
         Map<String, Property> shown = new HashMap<>(state.properties());
         shown.keySet().removeIf(this::isHidden);
-        forms.hidden(inBothForms(state), state.properties()).forEach(shown::remove);
+        syntax.hidden(inBothForms(state), state.properties()).forEach(shown::remove);
         OwnProperties ofApplication = own;
         if (ofApplication != null && ofApplication.areIn(state)) {
             shown.keySet().removeIf(it -> ofApplication.inFrontOf(it, state) != null);
@@ -264,18 +264,18 @@ public final class RaftConfigSource implements ConfigSource {
 
     /** Calls {@code reader} on this thread while this source is empty: it reads the configuration as it was deployed. */
     public <T> T without(Supplier<T> reader) {
-        return read(new Reading(NOTHING, name -> false), reader);
+        return read(new LiveValueRead(NOTHING, name -> false), reader);
     }
 
     /** Calls {@code reader} on this thread while this source shows only the properties with these {@code names}. */
     public <T> T only(Predicate<String> names, Supplier<T> reader) {
-        Reading outer = READING.get();
-        return read(new Reading(outer == null ? state.get() : outer.state(), names), reader);
+        LiveValueRead outer = CURRENT_READ.get();
+        return read(new LiveValueRead(outer == null ? state.get() : outer.state(), names), reader);
     }
 
     /** Calls {@code reader} on this thread while this source shows {@code state}. */
     public <T> T showing(HypotheticalState state, Supplier<T> reader) {
-        return reading(new Reading(state, name -> true), reader);
+        return reading(new LiveValueRead(state, name -> true), reader);
     }
 
     /**
@@ -283,72 +283,72 @@ public final class RaftConfigSource implements ConfigSource {
      * fails, those up to then.
      */
     public Set<String> lookups(Runnable work) {
-        Reading outer = READING.get();
-        Reading reading = new Reading(outer == null ? state.get() : outer.state(), name -> true);
+        LiveValueRead outer = CURRENT_READ.get();
+        LiveValueRead valueRead = new LiveValueRead(outer == null ? state.get() : outer.state(), name -> true);
         try {
-            reading(reading, () -> {
+            reading(valueRead, () -> {
                 SecretKeys.doUnlocked(work);
                 return true;
             });
         } catch (RuntimeException e) {
             // Only the names matter here: the application reports its own failures.
         }
-        return reading.lookedUp().stream().map(it -> Name.of(it).withoutProfile()).collect(Collectors.toSet());
+        return valueRead.lookedUp().stream().map(it -> ParsedName.of(it).withoutProfile()).collect(Collectors.toSet());
     }
 
     /** Whether this extension itself reads on this thread. */
     static boolean isReading() {
-        Reading reading = READING.get();
-        return reading != null && !reading.isOfApplication();
+        LiveValueRead valueRead = CURRENT_READ.get();
+        return valueRead != null && !valueRead.isOfApplication();
     }
 
-    /** Whether the application reads on this thread, while its {@link Inputs} are recorded. */
+    /** Whether the application reads on this thread, while its {@link RecordedInputs} are recorded. */
     static boolean isRecordingInputs() {
-        Reading reading = READING.get();
-        return reading != null && reading.isOfApplication();
+        LiveValueRead valueRead = CURRENT_READ.get();
+        return valueRead != null && valueRead.isOfApplication();
     }
 
-    <T> T recording(Reading reading, Supplier<T> reader) {
+    <T> T recording(LiveValueRead valueRead, Supplier<T> reader) {
         recordings.incrementAndGet();
         try {
-            return reading(reading, reader);
+            return reading(valueRead, reader);
         } finally {
             recordings.decrementAndGet();
         }
     }
 
-    /** Whether this thread records {@link Inputs}. Usually this takes one volatile read. */
+    /** Whether this thread records {@link RecordedInputs}. Usually this takes one volatile read. */
     boolean isRecording() {
         return recordings.get() != 0 && isRecordingInputs();
     }
 
     /** This thread lists the names below {@code prefix}. SmallRye Config caches names, so no source can see that. */
     void lists(String prefix) {
-        Reading reading = READING.get();
-        if (reading != null) {
-            reading.lists(prefix);
+        LiveValueRead valueRead = CURRENT_READ.get();
+        if (valueRead != null) {
+            valueRead.lists(prefix);
         }
     }
 
-    /** Calls {@code reader} on this thread while this source shows the state of {@code reading}. */
-    <T> T read(Reading reading, Supplier<T> reader) {
+    /** Calls {@code reader} on this thread while this source shows the state of {@code valueRead}. */
+    <T> T read(LiveValueRead valueRead, Supplier<T> reader) {
         // A write of one of these can hide or show another.
-        inBothForms(reading.state()).forEach(reading::find);
-        return reading(reading, reader);
+        inBothForms(valueRead.state()).forEach(valueRead::find);
+        return reading(valueRead, reader);
     }
 
-    private static <T> T reading(Reading reading, Supplier<T> reader) {
-        Reading outer = READING.get();
-        READING.set(reading);
+    private static <T> T reading(LiveValueRead valueRead, Supplier<T> reader) {
+        LiveValueRead outer = CURRENT_READ.get();
+        CURRENT_READ.set(valueRead);
         try {
             return reader.get();
         } finally {
             if (outer == null) {
-                READING.remove();
+                CURRENT_READ.remove();
             } else {
-                READING.set(outer);
+                CURRENT_READ.set(outer);
             }
-            reading.end();
+            valueRead.end();
         }
     }
 
@@ -356,17 +356,17 @@ public final class RaftConfigSource implements ConfigSource {
      * Whether {@code state} is later than the names that were taken up last, and may show others: some are new or gone, or a
      * list or map that is in both forms was written.
      */
-    boolean mayShowOtherNames(SeenState state) {
-        Reading last = namesRead;
+    boolean mayShowOtherNames(StateWithTrial state) {
+        LiveValueRead last = namesRead;
         return last == null || last.isOutdatedBy(state);
     }
 
     /** Makes {@code config} refresh its cached names, if {@code state} may show others. Not thread-safe. */
-    void refreshNames(SeenState state, SmallRyeConfig config) {
+    void refreshNames(StateWithTrial state, SmallRyeConfig config) {
         if (mayShowOtherNames(state)) {
-            Reading reading = new Reading(state);
-            lastValues.updateNames(shownIn(state), () -> read(reading, config::getLatestPropertyNames));
-            namesRead = reading;
+            LiveValueRead valueRead = new LiveValueRead(state);
+            removedValues.updateNames(shownIn(state), () -> read(valueRead, config::getLatestPropertyNames));
+            namesRead = valueRead;
         }
     }
 
@@ -375,23 +375,23 @@ public final class RaftConfigSource implements ConfigSource {
      * earlier state than that of the names is read again.
      */
     private boolean mayMissNames() {
-        Reading reading = READING.get();
-        Reading names = namesRead;
-        if (reading == null && state.get().hasTrial() && runsLastingCode()) {
+        LiveValueRead valueRead = CURRENT_READ.get();
+        LiveValueRead names = namesRead;
+        if (valueRead == null && state.get().hasTrial() && runsKeepingCode()) {
             // The last value of an element may be a tried one.
             return false;
         }
-        return reading == null || (reading.findsAllNames() && names != null && reading.isEarlierThan(names));
+        return valueRead == null || (valueRead.findsAllNames() && names != null && valueRead.isEarlierThan(names));
     }
 
     /** Indexes the current state: it may be newer than the one that needed an index. */
     private void index() {
         indexing.set(false);
-        SeenState now = state.get();
+        StateWithTrial now = state.get();
         newestIndex = new Index(now, values(now));
     }
 
-    private Map<String, String> values(SeenState state) {
+    private Map<String, String> values(StateWithTrial state) {
         Map<String, String> values = new HashMap<>();
         shownIn(state).forEach((name, property) -> values.put(name, shown(property)));
         return values;
@@ -418,21 +418,21 @@ public final class RaftConfigSource implements ConfigSource {
 
     private String shown(Property property) {
         String value = property.value();
-        return expressions && value.indexOf('$') >= 0 ? Generation.CURRENT.escaped(value) : value;
+        return expressions && value.indexOf('$') >= 0 ? QuarkusCompat.CURRENT.escaped(value) : value;
     }
 
     /**
      * The properties of lists and maps that are there in both forms, for all states with the same names. It keeps none of these
      * states, which would use memory.
      */
-    private record BothForms(SeenState.Version version, Set<String> properties) {
+    private record BothForms(StateWithTrial.Version version, Set<String> properties) {
         boolean areOf(ApplicationState state) {
-            return state instanceof SeenState seen && seen.version().hasNamesOf(version);
+            return state instanceof StateWithTrial seen && seen.version().hasNamesOf(version);
         }
     }
 
     /** The visible values of one state, as a hash map: a lookup is several times as fast as in the tree of the state. */
-    private record Index(SeenState state, Map<String, String> values) {
+    private record Index(StateWithTrial state, Map<String, String> values) {
     }
 
     /**
@@ -440,10 +440,10 @@ public final class RaftConfigSource implements ConfigSource {
      * while properties change all the time. Reads that are not counted, because threads overwrite each other, don't matter.
      */
     private static final class Reads {
-        private volatile @Nullable SeenState state;
+        private volatile @Nullable StateWithTrial state;
         private final AtomicInteger left = new AtomicInteger();
 
-        boolean of(SeenState now) {
+        boolean of(StateWithTrial now) {
             if (state != now) {
                 left.set(now.properties().size() + INDEX_READS_MIN);
                 state = now;

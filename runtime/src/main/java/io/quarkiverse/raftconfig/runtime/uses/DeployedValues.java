@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Description;
-import io.quarkiverse.raftconfig.properties.name.LogLevel;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.SysPropConfigSource;
 
 /** What the application on this node gets from other config sources, for properties that it declares and for log levels. */
-public record DeployedValues(Usages usages) {
+public record DeployedValues(UsageReporter usageReporter) {
 
     /** {@code application.properties} in the application has 250, and a file beside it 260. Above are environment variables. */
     private static final int ENVIRONMENT_ORDINAL = 260;
@@ -29,36 +29,41 @@ public record DeployedValues(Usages usages) {
      * those that it could have.
      */
     public Stream<String> names(String prefix) {
-        Stream<String> configured = usages.shadows().names()
-                .filter(it -> it.startsWith(prefix) && Name.of(it).profile() == null && isKnown(it));
-        return Stream.of(declared(), configured, usages.schema().partsBelow(prefix)).flatMap(it -> it)
-                .filter(it -> it.startsWith(prefix) && usages.names().canBeStored(it) && !usages.schema().isOtherName(it));
+        Stream<String> configured = usageReporter.overrideResolver().names()
+                .filter(it -> it.startsWith(prefix) && ParsedName.of(it).profile() == null && isKnown(it));
+        return Stream.of(declared(), configured, usageReporter.schema().partsBelow(prefix)).flatMap(it -> it)
+                .filter(it -> it.startsWith(prefix) && usageReporter.names().canBeStored(it)
+                        && !usageReporter.schema().isOtherName(it));
     }
 
     private Stream<String> declared() {
         return Stream.concat(Stream.of(LOG_LEVEL),
-                usages.schema().declarations().stream().map(Declaration::name).filter(it -> !it.contains("*")));
+                usageReporter.schema().declarations().stream().map(Declaration::name).filter(it -> !it.contains("*")));
     }
 
     /** Log levels can be changed, though the schema does not have them. */
     public boolean isKnown(String name) {
-        return !usages.schema().declarationsOf(name).isEmpty() || LogLevel.isSetBy(name);
+        return !usageReporter.schema().declarationsOf(name).isEmpty() || LogLevelNames.isSetBy(name);
     }
 
     /** {@code found}, or else the default in the code; null if there is none. */
-    public Shadows.@Nullable Value orDefault(String name, Shadows.@Nullable Value found) {
+    public OverrideResolver.@Nullable Value orDefault(String name, OverrideResolver.@Nullable Value found) {
         return found != null ? found
-                : usages.schema().declarationsOf(name).stream().flatMap(it -> Stream.ofNullable(it.defaultValue())).findFirst()
-                        .map(it -> new Shadows.Value(it, new Shadows.Winner(name, DEFAULTS, Integer.MIN_VALUE))).orElse(null);
+                : usageReporter.schema().declarationsOf(name).stream().flatMap(it -> Stream.ofNullable(it.defaultValue()))
+                        .findFirst()
+                        .map(it -> new OverrideResolver.Value(it,
+                                new OverrideResolver.Winner(name, DEFAULTS, Integer.MIN_VALUE)))
+                        .orElse(null);
     }
 
     /** @param environment whether the reader may see the environment of this process */
-    public boolean isHidden(String name, Shadows.Value value, boolean environment) {
-        return value.text() == null || usages.names().isSecret(name, value.text()) || !usages.names().canBeStored(name)
+    public boolean isHidden(String name, OverrideResolver.Value value, boolean environment) {
+        return value.text() == null || usageReporter.names().isSecret(name, value.text())
+                || !usageReporter.names().canBeStored(name)
                 || (isOfEnvironment(value) && !environment);
     }
 
-    private static boolean isOfEnvironment(Shadows.Value value) {
+    private static boolean isOfEnvironment(OverrideResolver.Value value) {
         String source = String.valueOf(value.winner().source());
         // CONFIG_ORDINAL can give them a lower one.
         return value.winner().ordinal() >= ENVIRONMENT_ORDINAL || source.startsWith(EnvConfigSource.NAME)
@@ -70,7 +75,7 @@ public record DeployedValues(Usages usages) {
         Set<String> declared = declared().collect(Collectors.toSet());
         List<Description.Deployed> all = new ArrayList<>();
         names("").distinct().sorted().forEach(name -> {
-            Shadows.Value value = orDefault(name, usages.shadows().deployedValue(name));
+            OverrideResolver.Value value = orDefault(name, usageReporter.overrideResolver().deployedValue(name));
             if (value != null && (declared.contains(name) || !isOfEnvironment(value))) {
                 all.add(new Description.Deployed(name, isHidden(name, value, false) ? null : value.text(),
                         withoutDirectory(String.valueOf(value.winner().source())), value.winner().ordinal()));

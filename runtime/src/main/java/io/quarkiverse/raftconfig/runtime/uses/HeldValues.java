@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ApplicationState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.Dependents;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
@@ -22,12 +22,13 @@ import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.Trait;
 
 /**
- * The values for all that the setting {@code live} has made live. With {@code live=safe}, a name is held if a {@link Reader}
+ * The values for all that the setting {@code live} has made live. With {@code live=safe}, a name is held if a
+ * {@link PropertyReader}
  * keeps its value: then all of these get that value too. Thread-safe.
  */
 public final class HeldValues {
     private final Dependents dependents;
-    private final Readers readers;
+    private final PropertyReaderFinder readers;
     private final HypotheticalConfig config;
     /** The members, as {@code class#member}, into which values are injected that last until a restart. */
     private final Set<String> lasting;
@@ -35,10 +36,10 @@ public final class HeldValues {
     private final Set<String> sometimesLasting;
     private volatile @Nullable View last;
 
-    private record View(SeenState newest, int copies, ApplicationState held) {
+    private record View(StateWithTrial newest, int copies, ApplicationState held) {
     }
 
-    public HeldValues(Schema schema, Dependents dependents, Readers readers, HypotheticalConfig config) {
+    public HeldValues(Schema schema, Dependents dependents, PropertyReaderFinder readers, HypotheticalConfig config) {
         this.dependents = dependents;
         this.readers = readers;
         this.config = config;
@@ -57,11 +58,11 @@ public final class HeldValues {
     }
 
     /** Returns {@code newest} itself unless a held name has changed. May block. */
-    public ApplicationState in(SeenState newest) {
+    public ApplicationState in(StateWithTrial newest) {
         if (!readers.holdsNames()) {
             return newest;
         }
-        int copies = readers.countCopies();
+        int copies = readers.countKeptValues();
         View view = last;
         if (view == null || view.newest != newest || view.copies != copies) {
             view = new View(newest, copies, withHeldNames(newest));
@@ -70,17 +71,19 @@ public final class HeldValues {
         return view.held;
     }
 
-    private ApplicationState withHeldNames(SeenState newest) {
+    private ApplicationState withHeldNames(StateWithTrial newest) {
         HypotheticalState now = newest.hypothetical();
-        Set<String> changed = now.differences(Stream.concat(Stream.of(atStart()), readers.copies().map(Copy::stored)));
+        Set<String> changed = now
+                .differences(Stream.concat(Stream.of(atStart()), readers.keptValues().map(KeptValues::stored)));
         if (!changed.isEmpty()) {
             dependents.refresh();
         }
         HypotheticalState held = null;
         for (String name : changed) {
             // The oldest value decides. A reader that came later may have seen a newer one.
-            Optional<HypotheticalState> kept = readers.of(Name.of(name).withoutProfile()).stream().filter(Reader::keepsValue)
-                    .map(it -> it instanceof Reader.Copying copying ? copying.copy().stored() : atStart())
+            Optional<HypotheticalState> kept = readers.of(ParsedName.of(name).withoutProfile()).stream()
+                    .filter(PropertyReader::keepsValue)
+                    .map(it -> it instanceof PropertyReader.MayKeep mayKeep ? mayKeep.kept().stored() : atStart())
                     .min(Comparator.comparingLong(HypotheticalState::revision));
             if (kept.isPresent()) {
                 held = (held == null ? now : held).with(name, kept.get());

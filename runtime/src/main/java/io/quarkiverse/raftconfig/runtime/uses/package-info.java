@@ -1,11 +1,13 @@
 /**
- * Who uses a name in the application on this node. Start reading at {@link Reader}: it has the kinds of readers, and what each
- * kind does with a new value. {@link Readers} classifies each place once. The other classes are views of that list:
+ * Who uses a name in the application on this node. Start reading at {@link PropertyReader}: it has the kinds of readers, and
+ * what each
+ * kind does with a new value. {@link PropertyReaderFinder} classifies each place once. The other classes are views of that
+ * list:
  * <ul>
- * <li>{@link PropertyUses} has the {@code effect} of a write, and {@code ignoredBy};
- * <li>{@link OldValues} has {@code keptBy} and the pending restarts;
+ * <li>{@link PropertyUsageAnalyzer} has the {@code effect} of a write, and {@code ignoredBy};
+ * <li>{@link StaleValueFinder} has {@code keptBy} and the pending restarts;
  * <li>{@link HeldValues} has the values that {@code live=safe} holds;
- * <li>{@link Usages} puts their answers together, for a response or for another node.
+ * <li>{@link UsageReporter} puts their answers together, for a response or for another node.
  * </ul>
  */
 @NullMarked

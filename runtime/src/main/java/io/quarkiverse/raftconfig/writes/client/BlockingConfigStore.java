@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.writes.TrialBeforeWrite;
 import io.smallrye.mutiny.Uni;
 
@@ -89,7 +89,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
 
     @Override
     public ConfigSnapshot snapshot() {
-        return client.clearState().table();
+        return client.decryptedState().table();
     }
 
     @Override
@@ -128,12 +128,12 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
         }
     }
 
-    private ClearState read(ReadOptions options) {
-        ClearState state = client.clearState();
+    private DecryptedState read(ReadOptions options) {
+        DecryptedState state = client.decryptedState();
         if (!options.linearizable() && state.revision() >= options.minRevision()) {
             return state;
         }
-        return await(client -> client.readClear(options), options.timeout(), NoLeader::new);
+        return await(client -> client.readDecrypted(options), options.timeout(), NoLeader::new);
     }
 
     /** Writes as the reactive store does. If this thread stops waiting, a trial ends, and nothing is written. */

@@ -22,10 +22,10 @@ import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.Backup;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Scope;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.writes.CallerName;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.StoredSecrets;
@@ -146,23 +146,23 @@ public final class ConfigClient {
     }
 
     /** The state that the node has applied. Never blocks. */
-    public VisibleState state() {
+    public ClientVisibleState state() {
         return calls.node().state().visible();
     }
 
     /** The state, as fresh as {@code options} require. */
-    public Uni<VisibleState> read(ReadOptions options) {
+    public Uni<ClientVisibleState> read(ReadOptions options) {
         return uni(() -> calls.reading(options)).map(PublishedState::visible);
     }
 
     /** {@link #state} with secrets in clear text, for the application only. */
-    ClearState clearState() {
-        return validator.encryption().clear(calls.node().state());
+    DecryptedState decryptedState() {
+        return validator.encryption().decrypted(calls.node().state());
     }
 
     /** As {@link #read}, with secrets in clear text. */
-    Uni<ClearState> readClear(ReadOptions options) {
-        return uni(() -> calls.reading(options)).map(validator.encryption()::clear);
+    Uni<DecryptedState> readDecrypted(ReadOptions options) {
+        return uni(() -> calls.reading(options)).map(validator.encryption()::decrypted);
     }
 
     /** The whole state, as fresh as {@code options} require, with secrets as they are stored. */
@@ -191,7 +191,7 @@ public final class ConfigClient {
     }
 
     /** As {@link NodeCalls#scope}. */
-    public @Nullable Scope scope() {
+    public @Nullable TokenScope scope() {
         return calls.scope();
     }
 

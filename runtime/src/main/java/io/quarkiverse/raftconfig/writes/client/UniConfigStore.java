@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.writes.CancelPlanWrite;
@@ -49,7 +49,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
 
     @Override
     public Uni<Optional<Property>> get(String name, ReadOptions options) {
-        return client.readClear(options).map(state -> state.get(name));
+        return client.readDecrypted(options).map(state -> state.get(name));
     }
 
     @Override
@@ -64,7 +64,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
 
     @Override
     public Uni<List<Property>> list(String prefix, ReadOptions options) {
-        return client.readClear(options).map(state -> state.table().page(prefix, null, Integer.MAX_VALUE));
+        return client.readDecrypted(options).map(state -> state.table().page(prefix, null, Integer.MAX_VALUE));
     }
 
     @Override
@@ -79,12 +79,12 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
 
     @Override
     public Uni<List<Revision>> history(String name) {
-        return client.readClear(ReadOptions.LINEARIZABLE).map(state -> state.historyOf(name));
+        return client.readDecrypted(ReadOptions.LINEARIZABLE).map(state -> state.historyOf(name));
     }
 
     @Override
     public Uni<List<PropertyChange>> diff(long from, long to, String prefix) {
-        return client.readClear(ReadOptions.LOCAL.withMinRevision(Math.max(from, to)))
+        return client.readDecrypted(ReadOptions.LOCAL.withMinRevision(Math.max(from, to)))
                 .map(state -> state.diff(from, to, prefix));
     }
 
@@ -141,7 +141,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
 
     @Override
     public Uni<List<PlannedChange>> planned(String prefix) {
-        return client.readClear(ReadOptions.LINEARIZABLE)
+        return client.readDecrypted(ReadOptions.LINEARIZABLE)
                 .map(state -> state.plans().stream().filter(it -> it.name().startsWith(prefix)).toList());
     }
 
@@ -160,13 +160,13 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
 
     @Override
     public ConfigSnapshot snapshot() {
-        return client.clearState().table();
+        return client.decryptedState().table();
     }
 
     @Override
     public Uni<ConfigSnapshot> awaitRevision(long revision, Duration timeout) {
-        return client.readClear(ReadOptions.LOCAL.withMinRevision(revision).withTimeout(timeout))
-                .map(ClearState::table);
+        return client.readDecrypted(ReadOptions.LOCAL.withMinRevision(revision).withTimeout(timeout))
+                .map(DecryptedState::table);
     }
 
     @Override

@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.WatchEvent;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 
 /**
  * A reader's position in the history of the state. Events are not queued. The reader is notified when there may be new ones,
@@ -38,12 +38,12 @@ public final class Watch implements AutoCloseable {
     private volatile boolean ended;
 
     /** The first event, if it was not delivered yet. */
-    private @Nullable Supplier<VisibleState> snapshot;
+    private @Nullable Supplier<ClientVisibleState> snapshot;
     /** All changes up to this revision were delivered, or have another prefix. */
     private long place;
     /** The reader has a revision that this cluster does not have. */
     private boolean foreign;
-    /** See {@link VisibleState#repairs}: changes delivered before a repair may have been wrong. */
+    /** See {@link ClientVisibleState#repairs}: changes delivered before a repair may have been wrong. */
     private int repairs;
 
     Watch(ConfigClient client, WatchStart start, Consumer<Watch> closed) {
@@ -62,7 +62,7 @@ public final class Watch implements AutoCloseable {
         ReadOptions options = start.options();
         if (start.isWithSnapshot()) {
             return client.calls().reading(options).thenAccept(state -> {
-                snapshot = () -> start.inClearText() ? client.validator().encryption().clear(state) : state.visible();
+                snapshot = () -> start.inClearText() ? client.validator().encryption().decrypted(state) : state.visible();
                 repairs = state.repairs();
                 place = state.revision();
             });
@@ -89,16 +89,16 @@ public final class Watch implements AutoCloseable {
         if (ended) {
             return null;
         }
-        Supplier<VisibleState> opening = snapshot;
+        Supplier<ClientVisibleState> opening = snapshot;
         if (opening != null) {
             snapshot = null;
             // The state in clear text may be a later one.
-            VisibleState opened = opening.get();
+            ClientVisibleState opened = opening.get();
             repairs = opened.repairs();
             place = opened.revision();
             return new WatchEvent.Snapshot(opened.table().below(start.prefix()));
         }
-        VisibleState state = start.inClearText() ? client.clearState() : client.state();
+        ClientVisibleState state = start.inClearText() ? client.decryptedState() : client.state();
         if (foreign || state.repairs() != repairs) {
             return reset(state);
         }
@@ -161,7 +161,7 @@ public final class Watch implements AutoCloseable {
         wake();
     }
 
-    private WatchEvent reset(VisibleState state) {
+    private WatchEvent reset(ClientVisibleState state) {
         ended = true;
         return new WatchEvent.Reset(state.oldestRevision());
     }

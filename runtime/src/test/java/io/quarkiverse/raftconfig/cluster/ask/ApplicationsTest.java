@@ -22,9 +22,9 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -117,7 +117,7 @@ class ApplicationsTest implements Followers {
         NodeId member = new NodeId("n2");
         applications.runs(new Shop());
         applications.connected(Set.of(member));
-        applications.announced(member, new Frame.Builds(List.of(new Build("orders", "1"))));
+        applications.announced(member, new FeedFrame.Builds(List.of(new Build("orders", "1"))));
 
         // when that member is lost, then only the writes of this application wait
         applications.connected(Set.of());
@@ -132,7 +132,7 @@ class ApplicationsTest implements Followers {
         Build shop = new Shop().build();
         applications.reportCaveats(new Caveats(new TreeMap<>(), new TreeSet<>(Set.of(1, 2))));
         applications.runs(new Shop());
-        applications.announced(member, new Frame.Builds(List.of(shop),
+        applications.announced(member, new FeedFrame.Builds(List.of(shop),
                 new TreeMap<>(Map.of(shop, new Caveats(new TreeMap<>(Map.of("tags", "Board")), new TreeSet<>(Set.of(2)))))));
 
         // then what one holds is held, and only the keys of both count
@@ -266,7 +266,7 @@ class ApplicationsTest implements Followers {
         sent.clear();
 
         for (int i = 0; i < 3; i++) {
-            applications.announced(member, new Frame.Builds(List.of(new Build("shop", "1"), Build.UNKNOWN)));
+            applications.announced(member, new FeedFrame.Builds(List.of(new Build("shop", "1"), Build.UNKNOWN)));
         }
 
         assertThat(sent).hasSize(1);
@@ -384,12 +384,13 @@ class ApplicationsTest implements Followers {
     }
 
     @Override
-    public CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
+    public CompletionStage<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
         asked.add(question.build());
         if (!answers) {
             return new CompletableFuture<>();
         }
-        return CompletableFuture.completedFuture(new Reply.Checked(rejected.getOrDefault(question.build(), List.of()).stream()
-                .map(it -> new Reply.Problem(it, "must be a number")).toList()));
+        return CompletableFuture
+                .completedFuture(new FeedResponse.Checked(rejected.getOrDefault(question.build(), List.of()).stream()
+                        .map(it -> new FeedResponse.Problem(it, "must be a number")).toList()));
     }
 }

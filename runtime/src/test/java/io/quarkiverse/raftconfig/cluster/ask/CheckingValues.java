@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionStage;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 
@@ -14,8 +14,9 @@ public interface CheckingValues extends Application {
     CompletionStage<List<Violation>> problems(Transaction values);
 
     @Override
-    default CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+    default CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
         return problems((Transaction) CommandCodec.decode(inquiry.values().toArray())).thenApply(
-                found -> new Reply.Checked(found.stream().map(it -> new Reply.Problem(it.name(), it.message())).toList()));
+                found -> new FeedResponse.Checked(
+                        found.stream().map(it -> new FeedResponse.Problem(it.name(), it.message())).toList()));
     }
 }

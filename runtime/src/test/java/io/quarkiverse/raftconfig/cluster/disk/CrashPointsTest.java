@@ -77,7 +77,7 @@ class CrashPointsTest {
             });
 
             // then nearly every commit has made an image, half of these on the file thread
-            assertThat(Image.read(disk).epoch()).isGreaterThan(20);
+            assertThat(VolumeImage.read(disk).epoch()).isGreaterThan(20);
             assertThat(folds[0]).isGreaterThan(10);
         }
     }

@@ -65,25 +65,25 @@ class DiskFormatTest {
         // given a payload of 481 bytes: its last byte is in a sector of its own
         byte[] payload = new byte[481];
         payload[480] = 0x5a;
-        byte[] sector = new byte[Sector.BYTES];
-        Sector.write(3, 17, 1, payload, payload.length, sector, 0);
+        byte[] sector = new byte[JournalSector.BYTES];
+        JournalSector.write(3, 17, 1, payload, payload.length, sector, 0);
 
         // then these are the bytes of the second
         byte[] golden = Arrays.copyOf(
-                hex("1e07aade 00000001 00000002 000001e1 0000000000000003 0000000000000011 5a"), Sector.BYTES);
+                hex("1e07aade 00000001 00000002 000001e1 0000000000000003 0000000000000011 5a"), JournalSector.BYTES);
         assertThat(sector).isEqualTo(golden);
-        assertThat(Sector.read(golden, 0)).isEqualTo(new Sector(3, 17, 1, 2, 481));
+        assertThat(JournalSector.read(golden, 0)).isEqualTo(new JournalSector(3, 17, 1, 2, 481));
     }
 
     @Test
     void anImageHasTheseBytes() throws IOException {
         // given an image of one slice with three bytes
-        byte[] slice = new byte[Image.SLICE_BYTES];
+        byte[] slice = new byte[VolumeImage.SLICE_BYTES];
         slice[2] = 9;
-        new Image(64, 3, 17, List.of(slice)).write(disk, () -> false);
+        new VolumeImage(64, 3, 17, List.of(slice)).write(disk, () -> false);
 
         // then these are its bytes
-        assertThat(disk.content(Image.FILE)).isEqualTo(hex("524146544346494d 00000001 00000040 0000000000000003"
+        assertThat(disk.content(VolumeImage.FILE)).isEqualTo(hex("524146544346494d 00000001 00000040 0000000000000003"
                 + "0000000000000011 00000001 8ddb2d62" + "00000003 979b4b87 000009"));
     }
 
@@ -126,7 +126,7 @@ class DiskFormatTest {
     }
 
     private int slices() throws IOException {
-        return Image.read(disk).slices().size();
+        return VolumeImage.read(disk).slices().size();
     }
 
     private static List<Entry> tenEntries(long first, SplittableRandom random) {

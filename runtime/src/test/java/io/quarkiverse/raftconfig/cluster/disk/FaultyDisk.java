@@ -380,10 +380,10 @@ final class FaultyDisk implements Disk {
                 long grows = Math.max(0, position + source.remaining() - inode.cache.length);
                 long tooMuch = fails ? 0 : Math.max(0, grows - Math.max(0, capacity - used()));
                 int count = fails ? wholeSectors(position, source.remaining()) : source.remaining() - (int) tooMuch;
-                int parts = 1 + count / (8 * Sector.BYTES);
+                int parts = 1 + count / (8 * JournalSector.BYTES);
                 int done = 0;
                 while (done < count) {
-                    int some = Math.min(count - done, parts * Sector.BYTES);
+                    int some = Math.min(count - done, parts * JournalSector.BYTES);
                     write(position + done, source, some);
                     done += some;
                     if (!fails) {
@@ -403,7 +403,7 @@ final class FaultyDisk implements Disk {
             inode.cache = with(inode.cache, new SectorWrite((int) position, Bytes.copyOf(bytes, 0, count)));
             int at = 0;
             while (at < count) {
-                int next = Math.min(count, at + Sector.BYTES - (int) ((position + at) % Sector.BYTES));
+                int next = Math.min(count, at + JournalSector.BYTES - (int) ((position + at) % JournalSector.BYTES));
                 inode.unforced.add(new SectorWrite((int) position + at, Bytes.copyOf(bytes, at, next - at)));
                 at = next;
             }
@@ -412,7 +412,7 @@ final class FaultyDisk implements Disk {
         /** A write that fails may have been made in part. */
         private int wholeSectors(long position, int length) {
             long end = position + random.nextInt(length + 1);
-            return (int) Math.max(0, end - end % Sector.BYTES - position);
+            return (int) Math.max(0, end - end % JournalSector.BYTES - position);
         }
 
         @Override

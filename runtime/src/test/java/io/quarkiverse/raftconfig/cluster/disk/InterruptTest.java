@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.TestSettings;
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
@@ -36,7 +36,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.SnapshotSink;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.cluster.ports.StoredSnapshot;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -163,9 +163,10 @@ class InterruptTest {
         private final RaftNode raft;
 
         Running(Path path) throws Exception {
-            store = new WatchedStore(MapDbRaftStore.open(path, null, () -> A, threads.lanes().files()));
+            store = new WatchedStore(MapDbRaftStore.open(path, null, () -> A, threads.executors().files()));
             var settings = TestSettings.of(PATIENT, new TreeMap<>(), 10, 16 << 20, 1024, 10_000, 600_000);
-            raft = RaftNode.start(settings, new RaftNode.Ports(loop, threads.lanes(), store, new Nobody(), new WorkTimes()),
+            raft = RaftNode.start(settings,
+                    new RaftNode.Ports(loop, threads.executors(), store, new Nobody(), new WorkTimeMetrics()),
                     new SplittableRandom(1));
             raft.caughtUp().toCompletableFuture().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         }
@@ -213,7 +214,7 @@ class InterruptTest {
         }
 
         @Override
-        public Identity identity() {
+        public NodeIdentity identity() {
             return store.identity();
         }
 

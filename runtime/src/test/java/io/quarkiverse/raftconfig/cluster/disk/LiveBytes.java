@@ -45,9 +45,9 @@ final class LiveBytes {
 
     LiveBytes(FaultyDisk disk, Found sound) throws IOException {
         this.disk = disk;
-        Image image = Image.read(disk);
+        VolumeImage image = VolumeImage.read(disk);
         image(image, new Layout(image.slices(), sound));
-        var volume = Recovery.open(disk.copy(), 0, Runnable::run, empty -> {
+        var volume = VolumeRecovery.open(disk.copy(), 0, Runnable::run, empty -> {
         });
         Layout layout = new Layout(volume.slices(), sound);
         for (long epoch = image.epoch(); epoch <= image.epoch() + 1; epoch++) {
@@ -64,21 +64,21 @@ final class LiveBytes {
         places.computeIfAbsent(kind, none -> new ArrayList<>()).add(new Place(file, at));
     }
 
-    private void image(Image image, Layout layout) {
+    private void image(VolumeImage image, Layout layout) {
         int at = 0;
         while (at < IMAGE_HEADER_BYTES) {
-            add(Structure.IMAGE_HEADER, Image.FILE, at++);
+            add(Structure.IMAGE_HEADER, VolumeImage.FILE, at++);
         }
-        byte[] content = disk.content(Image.FILE);
+        byte[] content = disk.content(VolumeImage.FILE);
         for (int slice = 0; slice < image.slices().size(); slice++) {
             int used = ByteBuffer.wrap(content).getInt(at);
             for (int i = 0; i < SLICE_HEADER_BYTES; i++) {
-                add(Structure.IMAGE_SLICE_HEADER, Image.FILE, at++);
+                add(Structure.IMAGE_SLICE_HEADER, VolumeImage.FILE, at++);
             }
             for (int i = 0; i < used; i++) {
-                add(layout.kindAt(slice * Image.SLICE_BYTES + i, Structure.IMAGE_SUPERBLOCK, Structure.IMAGE_LOG_ENTRY,
+                add(layout.kindAt(slice * VolumeImage.SLICE_BYTES + i, Structure.IMAGE_SUPERBLOCK, Structure.IMAGE_LOG_ENTRY,
                         Structure.IMAGE_INDEX),
-                        Image.FILE, at++);
+                        VolumeImage.FILE, at++);
             }
         }
     }
@@ -86,22 +86,23 @@ final class LiveBytes {
     private void frames(long epoch, Layout layout) {
         String file = Journal.file(epoch);
         byte[] content = disk.content(file);
-        Sector first = Sector.read(content, 0);
+        JournalSector first = JournalSector.read(content, 0);
         int at = 0;
         while (first != null && first.epoch() == epoch) {
             frame(file, content, at, first, layout);
-            at += first.count() * Sector.BYTES;
-            first = at < content.length ? Sector.read(content, at) : null;
+            at += first.count() * JournalSector.BYTES;
+            first = at < content.length ? JournalSector.read(content, at) : null;
         }
     }
 
-    private void frame(String file, byte[] content, int at, Sector first, Layout layout) {
-        byte[] payload = new byte[first.count() * Sector.PAYLOAD_BYTES];
+    private void frame(String file, byte[] content, int at, JournalSector first, Layout layout) {
+        byte[] payload = new byte[first.count() * JournalSector.PAYLOAD_BYTES];
         for (int i = 0; i < first.count(); i++) {
-            System.arraycopy(content, at + i * Sector.BYTES + Sector.HEADER_BYTES, payload, i * Sector.PAYLOAD_BYTES,
-                    Sector.PAYLOAD_BYTES);
-            for (int j = 0; j < Sector.HEADER_BYTES; j++) {
-                add(Structure.FRAME_SECTOR_HEADER, file, at + i * Sector.BYTES + j);
+            System.arraycopy(content, at + i * JournalSector.BYTES + JournalSector.HEADER_BYTES, payload,
+                    i * JournalSector.PAYLOAD_BYTES,
+                    JournalSector.PAYLOAD_BYTES);
+            for (int j = 0; j < JournalSector.HEADER_BYTES; j++) {
+                add(Structure.FRAME_SECTOR_HEADER, file, at + i * JournalSector.BYTES + j);
             }
         }
         ByteBuffer in = ByteBuffer.wrap(payload, 0, first.payloadBytes());
@@ -127,7 +128,8 @@ final class LiveBytes {
     }
 
     private static int inFile(int frame, int payload) {
-        return frame + payload / Sector.PAYLOAD_BYTES * Sector.BYTES + Sector.HEADER_BYTES + payload % Sector.PAYLOAD_BYTES;
+        return frame + payload / JournalSector.PAYLOAD_BYTES * JournalSector.BYTES + JournalSector.HEADER_BYTES
+                + payload % JournalSector.PAYLOAD_BYTES;
     }
 
     private void snapshot(String file) {
@@ -142,15 +144,15 @@ final class LiveBytes {
     /** Where in a volume the superblock is, and the entries of the log. */
     private static final class Layout {
         /** The first slice is MapDB's table of records. */
-        private static final int RECORDS_AT = Image.SLICE_BYTES;
+        private static final int RECORDS_AT = VolumeImage.SLICE_BYTES;
 
         private final byte[] volume;
         private final Structure[] kinds;
 
         Layout(List<byte[]> slices, Found sound) {
-            this.volume = new byte[slices.size() * Image.SLICE_BYTES];
+            this.volume = new byte[slices.size() * VolumeImage.SLICE_BYTES];
             for (int i = 0; i < slices.size(); i++) {
-                System.arraycopy(slices.get(i), 0, volume, i * Image.SLICE_BYTES, Image.SLICE_BYTES);
+                System.arraycopy(slices.get(i), 0, volume, i * VolumeImage.SLICE_BYTES, VolumeImage.SLICE_BYTES);
             }
             this.kinds = new Structure[volume.length];
             findSuperblock();

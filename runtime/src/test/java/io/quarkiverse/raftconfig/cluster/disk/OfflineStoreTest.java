@@ -61,9 +61,9 @@ class OfflineStoreTest {
         // given a store with a flipped bit in its image
         var disk = new FaultyDisk(random.split());
         open(disk).close();
-        byte[] image = disk.content(Image.FILE);
+        byte[] image = disk.content(VolumeImage.FILE);
         image[500] ^= 1;
-        disk.setContent(Image.FILE, image);
+        disk.setContent(VolumeImage.FILE, image);
 
         // then it is damage
         assertThatThrownBy(() -> OfflineStore.onDisk(disk)).isInstanceOf(StoreDamagedException.class)

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.OtherJvm;
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -163,9 +163,9 @@ class OpeningTest {
         // given a directory with a damaged image
         Path directory = parent.resolve("data");
         open(directory, A).close();
-        byte[] image = Files.readAllBytes(directory.resolve(Image.FILE));
+        byte[] image = Files.readAllBytes(directory.resolve(VolumeImage.FILE));
         image[100] ^= 1;
-        Files.write(directory.resolve(Image.FILE), image);
+        Files.write(directory.resolve(VolumeImage.FILE), image);
 
         // then the start fails twice, the same way, and changes nothing
         for (int i = 0; i < 2; i++) {
@@ -173,7 +173,7 @@ class OpeningTest {
                     .hasMessageContaining(directory.toString()).hasMessageContaining("file image")
                     .hasMessageContaining("Keep a copy");
         }
-        assertThat(Files.readAllBytes(directory.resolve(Image.FILE))).isEqualTo(image);
+        assertThat(Files.readAllBytes(directory.resolve(VolumeImage.FILE))).isEqualTo(image);
     }
 
     @Test
@@ -181,7 +181,8 @@ class OpeningTest {
         // given an image of format version 2
         Path directory = parent.resolve("data");
         open(directory, A).close();
-        try (var file = FileChannel.open(directory.resolve(Image.FILE), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        try (var file = FileChannel.open(directory.resolve(VolumeImage.FILE), StandardOpenOption.READ,
+                StandardOpenOption.WRITE)) {
             byte[] header = new byte[40];
             file.read(ByteBuffer.wrap(header), 0);
             header[11] = 2;
@@ -198,14 +199,14 @@ class OpeningTest {
         // given a directory with an image and a snapshot that were not finished, and a snapshot that was never named
         Path directory = parent.resolve("data");
         open(directory, A).close();
-        Files.write(directory.resolve(Image.TEMPORARY), new byte[100]);
+        Files.write(directory.resolve(VolumeImage.TEMPORARY), new byte[100]);
         Files.write(directory.resolve(SnapshotFiles.TEMPORARY), new byte[100]);
         Path unnamed = directory.resolve(SnapshotFiles.name(RaftStoreContract.entry(7, 3).position()));
         Files.write(unnamed, new byte[100]);
 
         // then the next start removes them
         open(directory, A).close();
-        assertThat(directory.resolve(Image.TEMPORARY)).doesNotExist();
+        assertThat(directory.resolve(VolumeImage.TEMPORARY)).doesNotExist();
         assertThat(directory.resolve(SnapshotFiles.TEMPORARY)).doesNotExist();
         assertThat(unnamed).doesNotExist();
     }
@@ -240,7 +241,7 @@ class OpeningTest {
         }
     }
 
-    private static Identity identity(Path directory, @Nullable NodeId configured,
+    private static NodeIdentity identity(Path directory, @Nullable NodeId configured,
             NodeId otherwise) {
         try (var store = MapDbRaftStore.open(directory, configured, () -> otherwise, Runnable::run)) {
             return store.identity();

@@ -63,7 +63,7 @@ final class PersistSpeed {
             out.printf(Locale.ROOT, "%d entries opened in %.1f ms%n", store.recovered().entries().size(),
                     (System.nanoTime() - start) / 1e6);
         }
-        out.printf(Locale.ROOT, "image: %d KiB%n", Files.size(directory.resolve("data").resolve(Image.FILE)) >> 10);
+        out.printf(Locale.ROOT, "image: %d KiB%n", Files.size(directory.resolve("data").resolve(VolumeImage.FILE)) >> 10);
     }
 
     private static void report(PrintStream out, String what, IntConsumer write) {

@@ -47,14 +47,14 @@ class TornWriteTest {
 
         /** True if the sector at that offset is neither what was written nor what was there before. */
         boolean isMixed(byte[] torn, int offset) {
-            int at = from + offset / Sector.BYTES * Sector.BYTES;
-            Sector sector = Sector.read(torn, at);
+            int at = from + offset / JournalSector.BYTES * JournalSector.BYTES;
+            JournalSector sector = JournalSector.read(torn, at);
             return (sector == null || sector.epoch() != epoch)
-                    && !Arrays.equals(torn, at, at + Sector.BYTES, old(), at, at + Sector.BYTES);
+                    && !Arrays.equals(torn, at, at + JournalSector.BYTES, old(), at, at + JournalSector.BYTES);
         }
 
         boolean isFirstOrLastSector(int offset) {
-            return offset < Sector.BYTES || from + offset >= to - Sector.BYTES;
+            return offset < JournalSector.BYTES || from + offset >= to - JournalSector.BYTES;
         }
     }
 
@@ -103,7 +103,7 @@ class TornWriteTest {
         List<Written> frames = write(5, 16);
         int offsets = 0;
         for (Written frame : frames.subList(0, frames.size() - 1)) {
-            for (int offset = 0; offset < frame.to - frame.from; offset += Sector.BYTES / 8) {
+            for (int offset = 0; offset < frame.to - frame.from; offset += JournalSector.BYTES / 8) {
                 // given a frame of which the end, or all, is not what was written, and whole frames behind it
                 byte[] sound = disk.content(frame.file);
                 byte[] content = frame.torn(sound, offset);
@@ -152,7 +152,7 @@ class TornWriteTest {
                     frames.add(written);
                     long newest = written.epoch;
                     frames.removeIf(frame -> frame.epoch < newest);
-                    enough = newest >= epoch && frames.size() >= count && written.to - written.from >= 4 * Sector.BYTES;
+                    enough = newest >= epoch && frames.size() >= count && written.to - written.from >= 4 * JournalSector.BYTES;
                 } else {
                     frames.clear();
                 }
@@ -169,9 +169,9 @@ class TornWriteTest {
             byte[] old = Objects.requireNonNull(before.get(journal.getKey()));
             int at = Arrays.mismatch(now, old);
             if (at >= 0) {
-                int from = at / Sector.BYTES * Sector.BYTES;
-                Sector first = Objects.requireNonNull(Sector.read(now, from));
-                int to = from + first.count() * Sector.BYTES;
+                int from = at / JournalSector.BYTES * JournalSector.BYTES;
+                JournalSector first = Objects.requireNonNull(JournalSector.read(now, from));
+                int to = from + first.count() * JournalSector.BYTES;
                 if (written != null || first.number() != 0 || !Arrays.equals(now, to, now.length, old, to, old.length)) {
                     return null;
                 }

@@ -54,7 +54,7 @@ class VolumeGrowthTest {
 
         // then the volume was written anew when it had grown, and never held much more than a log at its longest
         assertThat(shrunk).isPositive();
-        assertThat(largest).isLessThan(6L * Image.SLICE_BYTES);
+        assertThat(largest).isLessThan(6L * VolumeImage.SLICE_BYTES);
 
         // and a start finds all that is there
         try (var store = open(disk)) {
@@ -128,12 +128,12 @@ class VolumeGrowthTest {
         snapshot = new SnapshotPoint(new Position(last(), 1), snapshot.membership(), 0);
         store.writeSnapshot(snapshot, out -> out.write(1));
         Position base = new Position(last() - KEPT, 1);
-        long before = disk.content(Image.FILE).length;
+        long before = disk.content(VolumeImage.FILE).length;
         while (!store.compact(snapshot, base).equals(base)) {
             // A slice at a time.
         }
         log.subList(0, log.size() - KEPT).clear();
-        long after = disk.content(Image.FILE).length;
+        long after = disk.content(VolumeImage.FILE).length;
         largest = Math.max(largest, after);
         if (after < before) {
             shrunk++;

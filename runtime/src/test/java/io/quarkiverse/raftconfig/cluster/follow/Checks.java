@@ -8,8 +8,8 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.InSession;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -57,8 +57,8 @@ final class Checks {
     /** A follower notices soon that nobody confirms the state of its source any more. It only stays to get a later state. */
     void leavesWhoIsCutOff(Follower follower) {
         Node source = follower.source();
-        FeedStatus remote = source == null || !follower.hearsSource() ? null : source.serving.feedStatus();
-        if (remote == null || tree.now() - remote.confirmedAtMillis() < Timing.AGE_MILLIS_MAX + 3_000) {
+        FeedStatus remote = source == null || !follower.hearsSource() ? null : source.feedProtocol.feedStatus();
+        if (remote == null || tree.now() - remote.confirmedAtMillis() < FeedTiming.AGE_MILLIS_MAX + 3_000) {
             return;
         }
         FeedStatus local = follower.feedStatus();
@@ -75,13 +75,13 @@ final class Checks {
             String name = prefix + ++lastWrite;
             Transaction change = new Transaction("bob", null, null, List.of(new Change(name, "1", Expectation.none()),
                     new Change(prefix + (lastWrite - 20), null, Expectation.none())));
-            InSession write = new InSession(lastWrite, 1, begun.state().lastApplied(), change);
-            follower.ask(new Question.Write(begun.cluster(), Bytes.wrap(CommandCodec.encode(write))), reply -> {
+            SessionCommand write = new SessionCommand(lastWrite, 1, begun.state().lastApplied(), change);
+            follower.ask(new FeedRequest.Write(begun.cluster(), Bytes.wrap(CommandCodec.encode(write))), response -> {
                 FeedStatus now = follower.feedStatus();
-                if (reply instanceof Reply.Written written && now != null) {
+                if (response instanceof FeedResponse.Written written && now != null) {
                     tree.count("writes");
-                    acknowledge(written.place());
-                    require(now.has(written.place()), "an answered write is not visible", follower);
+                    acknowledge(written.clusterRevision());
+                    require(now.has(written.clusterRevision()), "an answered write is not visible", follower);
                     Property made = now.state().find(name);
                     require(made == null || made.version() == 1, "a write was made twice", follower);
                 }
@@ -89,10 +89,10 @@ final class Checks {
         }
     }
 
-    private void acknowledge(Place place) {
+    private void acknowledge(ClusterRevision clusterRevision) {
         Truth.Cluster living = tree.truth.living();
-        if (living.id.equals(place.cluster())) {
-            living.acknowledged = Math.max(living.acknowledged, place.revision());
+        if (living.id.equals(clusterRevision.cluster())) {
+            living.acknowledged = Math.max(living.acknowledged, clusterRevision.revision());
         }
     }
 
@@ -102,9 +102,9 @@ final class Checks {
         // Every other one is for a dry run.
         Bytes dryRun = tree.counts.getOrDefault("reads", 0L) % 2 == 0 || follower.scope != null ? null
                 : Bytes.wrap(new byte[] { 1 });
-        follower.ask(new Question.Read(dryRun), reply -> {
+        follower.ask(new FeedRequest.Read(dryRun), response -> {
             FeedStatus now = follower.feedStatus();
-            if (reply instanceof Reply.ReadAt && now != null) {
+            if (response instanceof FeedResponse.ReadAt && now != null) {
                 tree.count("reads");
                 require(!now.cluster().equals(cluster) || now.state().revision() >= acknowledged,
                         "a linearizable read misses a write", follower);
@@ -114,16 +114,16 @@ final class Checks {
 
     /** A member asks an application about new values. */
     void askApplication(Member member, Build build) {
-        member.check(build, reply -> {
-            if (reply instanceof Reply.Checked) {
+        member.check(build, response -> {
+            if (response instanceof FeedResponse.Checked) {
                 tree.count("checks");
-                require(reply.equals(answerOf(build)), "another application answers", member);
+                require(response.equals(answerOf(build)), "another application answers", member);
             }
         });
     }
 
-    static Reply answerOf(Build build) {
-        return new Reply.Checked(List.of(new Reply.Problem(build.application(), build.schema())));
+    static FeedResponse answerOf(Build build) {
+        return new FeedResponse.Checked(List.of(new FeedResponse.Problem(build.application(), build.schema())));
     }
 
     /** After {@link #healed}: the members know all applications, and each answers, unless the one asked is just moving. */
@@ -131,7 +131,7 @@ final class Checks {
         for (Build build : Tree.BUILDS) {
             long before = tree.counts.getOrDefault("checks", 0L);
             for (int i = 0; i < 5 && tree.counts.getOrDefault("checks", 0L) == before; i++) {
-                tree.members.stream().filter(it -> it.serving.census().builds().contains(build)).findFirst()
+                tree.members.stream().filter(it -> it.feedProtocol.census().builds().contains(build)).findFirst()
                         .ifPresent(it -> askApplication(it, build));
                 tree.time.passMillis(1_000);
             }
@@ -158,18 +158,18 @@ final class Checks {
         return tree.followers.stream().filter(follower -> {
             FeedStatus now = follower.feedStatus();
             List<Node> path = follower.path();
-            return now == null || !now.has(new Place(living.id, living.newest().revision()))
+            return now == null || !now.has(new ClusterRevision(living.id, living.newest().revision()))
                     || !(path.get(path.size() - 1) instanceof Member);
         }).count();
     }
 
-    private Frame.Report all() {
-        return new Frame.Report(tree.followers.size(), tree.truth.living().newest().revision());
+    private FeedFrame.Report all() {
+        return new FeedFrame.Report(tree.followers.size(), tree.truth.living().newest().revision());
     }
 
-    private Frame.Report counted() {
-        return tree.members.stream().map(member -> member.serving.census().total()).reduce(Frame.Report.NONE,
-                Frame.Report::and);
+    private FeedFrame.Report counted() {
+        return tree.members.stream().map(member -> member.feedProtocol.census().total()).reduce(FeedFrame.Report.NONE,
+                FeedFrame.Report::and);
     }
 
     void require(boolean holds, String what, Node where) {

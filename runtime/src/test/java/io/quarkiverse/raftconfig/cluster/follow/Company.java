@@ -17,22 +17,22 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
-import io.quarkiverse.raftconfig.properties.secrets.ValueKey;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.DeltaDecoder;
+import io.quarkiverse.raftconfig.properties.state.DeltaEncoder;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
-import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.StepReader;
-import io.quarkiverse.raftconfig.properties.state.StepWriter;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -44,8 +44,8 @@ import io.quarkiverse.raftconfig.raft.Bytes;
  */
 final class Company {
 
-    static final List<Scope> SCOPES = List.of(new Scope("orders", List.of("prod"), "0", true),
-            new Scope("billing", List.of("prod", "staging"), "0", true));
+    static final List<TokenScope> SCOPES = List.of(new TokenScope("orders", List.of("prod"), "0", true),
+            new TokenScope("billing", List.of("prod", "staging"), "0", true));
 
     /** What no holder gets. */
     private static final List<String> INTERNAL_MARKS = List.of("proposal", "%token");
@@ -56,8 +56,8 @@ final class Company {
 
     private final Tree tree;
     private final Random random;
-    private final Encryption ofStore = encryption(KEYS);
-    private final Map<Scope, Encryption> ofHolders = new HashMap<>();
+    private final SecretEncryption ofStore = encryption(KEYS);
+    private final Map<TokenScope, SecretEncryption> ofHolders = new HashMap<>();
     private int keyInUse;
 
     Company(Tree tree) {
@@ -67,15 +67,16 @@ final class Company {
         grantAll();
     }
 
-    private static Encryption encryption(List<String> keys) {
-        return new Encryption("node", new Keyring(keys.get(0), keys.subList(1, keys.size())), NameRules.DEFAULTS, Map::of);
+    private static SecretEncryption encryption(List<String> keys) {
+        return new SecretEncryption("node", new Keyring(keys.get(0), keys.subList(1, keys.size())), NameRules.DEFAULTS,
+                Map::of);
     }
 
-    static String keyOf(Scope scope) {
+    static String keyOf(TokenScope scope) {
         return String.valueOf(SCOPES.indexOf(scope)).repeat(64);
     }
 
-    static Build buildOf(Scope scope) {
+    static Build buildOf(TokenScope scope) {
         return new Build(scope.application(), "1", List.of(scope.application(), "prod"));
     }
 
@@ -87,7 +88,7 @@ final class Company {
     }
 
     void grantAll() {
-        SCOPES.forEach(scope -> write("admin", null, List.of(Token.granting(keyOf(scope), scope))));
+        SCOPES.forEach(scope -> write("admin", null, List.of(StoredToken.granting(keyOf(scope), scope))));
     }
 
     /** One write or trial of any kind. */
@@ -124,7 +125,7 @@ final class Company {
     }
 
     private String encrypted(String name, String value) {
-        ValueKey key = encryption(List.of(KEYS.get(keyInUse))).choose(state()).key();
+        EncryptionKey key = encryption(List.of(KEYS.get(keyInUse))).choose(state()).key();
         return Objects.requireNonNull(key).encrypt(name, value, String.valueOf(random.nextLong()));
     }
 
@@ -154,9 +155,9 @@ final class Company {
     }
 
     private void rollBack(String prefix, String by) {
-        List<Token> before = Token.in(state());
+        List<StoredToken> before = StoredToken.in(state());
         apply(new Rollback(by, null, null, Math.max(0, state().revision() - random.nextInt(10)), prefix));
-        tree.checks.require(Token.in(state()).equals(before), "a rollback changes tokens", tree.leader);
+        tree.checks.require(StoredToken.in(state()).equals(before), "a rollback changes tokens", tree.leader);
         tree.count("rollbacks");
     }
 
@@ -173,7 +174,7 @@ final class Company {
     /** Seldom, because the holder stays without a token until a restore brings it back. */
     private void withdraw() {
         if (tree.isFaulty() && random.nextInt(10) == 0) {
-            Token.in(state()).stream().skip(random.nextInt(2)).limit(1)
+            StoredToken.in(state()).stream().skip(random.nextInt(2)).limit(1)
                     .forEach(token -> write("admin", null, List.of(token.withdrawal())));
         }
     }
@@ -181,16 +182,17 @@ final class Company {
     private void conductTrial() {
         List<Change> changes = Stream.of(any(PREFIXES), any(PREFIXES)).distinct().map(this::anyChange).toList();
         List<String> names = changes.stream().map(Change::name).toList();
-        String by = names.size() == 1 ? Objects.requireNonNullElse(Name.of(names.get(0)).profile(), "ann") : "ann";
-        Frame.About about = new Frame.About(names, by, "a", 1_000, 0, "");
-        List<String> all = SCOPES.stream().map(Scope::application).toList();
+        String by = names.size() == 1 ? Objects.requireNonNullElse(ParsedName.of(names.get(0)).profile(), "ann") : "ann";
+        FeedFrame.About about = new FeedFrame.About(names, by, "a", 1_000, 0, "");
+        List<String> all = SCOPES.stream().map(TokenScope::application).toList();
         long trial = random.nextLong();
         Node node = random.nextBoolean() ? any(tree.members) : tree.followers.get(random.nextInt(tree.options.serving()));
-        for (Frame.Try request : List.of(new Frame.Try(trial, Frame.Step.CALL, 1, all, List.of(), null, about),
-                new Frame.Try(trial, Frame.Step.ONE, 1, all, SCOPES.stream().map(Company::buildOf).toList(),
+        for (FeedFrame.Try request : List.of(new FeedFrame.Try(trial, FeedFrame.Step.CALL, 1, all, List.of(), null, about),
+                new FeedFrame.Try(trial, FeedFrame.Step.ONE, 1, all, SCOPES.stream().map(Company::buildOf).toList(),
                         Bytes.wrap(CommandCodec.encode(new Transaction("", null, null, changes))), null),
-                new Frame.Try(trial, Frame.Step.OVER, 0, all, List.of(), null, about.ended("orders and billing object")))) {
-            node.followers.keySet().forEach(link -> node.serving.send(link, request));
+                new FeedFrame.Try(trial, FeedFrame.Step.OVER, 0, all, List.of(), null,
+                        about.ended("orders and billing object")))) {
+            node.followers.keySet().forEach(link -> node.feedProtocol.send(link, request));
         }
         node.drain();
     }
@@ -207,13 +209,13 @@ final class Company {
         return tree.truth.living().newest();
     }
 
-    void tried(Follower follower, Frame.Try request) {
+    void tried(Follower follower, FeedFrame.Try request) {
         if (follower.scope != null && request.changes() != null) {
             tree.count("trials of holders");
         }
     }
 
-    private static List<String> marksFor(Scope scope) {
+    private static List<String> marksFor(TokenScope scope) {
         return Stream.concat(INTERNAL_MARKS.stream(),
                 scope.application().equals("orders") ? Stream.of("billing", "staging") : Stream.of("orders")).toList();
     }
@@ -225,11 +227,13 @@ final class Company {
         }
     }
 
-    /** What a holder shows, against the state of the store at the same revision. This does not use {@link Scope#covers}. */
+    /**
+     * What a holder shows, against the state of the store at the same revision. This does not use {@link TokenScope#covers}.
+     */
     void requireScopeOf(PublishedState truth, PublishedState shown, Follower holder) {
-        Scope scope = Objects.requireNonNull(holder.scope);
+        TokenScope scope = Objects.requireNonNull(holder.scope);
         Predicate<String> isCovered = name -> marksFor(scope).stream().noneMatch(name::contains);
-        Encryption ofHolder = Objects.requireNonNull(ofHolders.get(scope));
+        SecretEncryption ofHolder = Objects.requireNonNull(ofHolders.get(scope));
         tree.checks.require(
                 shown.properties().values().stream().map(ofHolder::clear).toList().equals(truth.properties().values()
                         .stream().filter(it -> isCovered.test(it.name())).map(ofStore::clear).toList()),
@@ -240,7 +244,7 @@ final class Company {
                 .map(Revision::revision).toList();
         tree.checks.require(revisions.apply(shown).equals(revisions.apply(truth)), "a holder does not show its history",
                 holder);
-        tree.checks.require(!tree.isFaulty() || Token.find(truth, keyOf(scope)) != null,
+        tree.checks.require(!tree.isFaulty() || StoredToken.find(truth, keyOf(scope)) != null,
                 "a holder gets a revision after its token was withdrawn", holder);
         requireKept(shown, holder);
         tree.count(shown.isUnchangedSince(shown.revision() - 1) ? "empty steps" : "steps of holders");
@@ -248,18 +252,18 @@ final class Company {
 
     /** The state as the holder writes it to its data directory. */
     private void requireKept(PublishedState shown, Follower holder) {
-        StepWriter step = new StepWriter(true);
-        step.begin(shown);
-        byte[] file = step.next(Integer.MAX_VALUE);
+        DeltaEncoder encoder = new DeltaEncoder(true);
+        encoder.begin(shown);
+        byte[] file = encoder.next(Integer.MAX_VALUE);
         requireNoMark(holder, file, "the data directory of a holder");
-        StepReader reader = new StepReader();
-        reader.add(file);
-        PublishedState read = reader.apply(null);
+        DeltaDecoder decoder = new DeltaDecoder();
+        decoder.add(file);
+        PublishedState read = decoder.apply(null);
         tree.checks.require(read.properties().equals(shown.properties()) && read.history().equals(shown.history()),
                 "a holder reads another state from its data directory", holder);
     }
 
-    private static Property clear(Encryption encryption, Property stored) {
+    private static Property clear(SecretEncryption encryption, Property stored) {
         return Objects.requireNonNull(encryption.clear(stored));
     }
 }

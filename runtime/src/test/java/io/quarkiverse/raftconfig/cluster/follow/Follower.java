@@ -10,43 +10,43 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 
-/** The host of a {@link Following}: what a follower does with its effects. */
+/** The host of a {@link FollowerProtocol}: what a follower does with its effects. */
 final class Follower extends Node {
     private final FollowSettings settings;
     private final int followersMax;
     private final Build build;
     /** Null unless it has a token for one application. */
-    final @Nullable Scope scope;
+    final @Nullable TokenScope scope;
     private final Map<Long, Link> sources = new HashMap<>();
-    private Following following;
+    private FollowerProtocol followerProtocol;
     private long wakeAt = Long.MAX_VALUE;
     private @Nullable Link source;
-    private final Map<Long, Consumer<Reply>> open = new HashMap<>();
+    private final Map<Long, Consumer<FeedResponse>> open = new HashMap<>();
     private long lastId;
     /** What the application has seen since the process started. */
     final Map<Object, Long> seen = new HashMap<>();
 
-    Follower(Tree tree, FollowSettings settings, int followersMax, Build build, @Nullable Scope scope) {
+    Follower(Tree tree, FollowSettings settings, int followersMax, Build build, @Nullable TokenScope scope) {
         super(tree, settings.address() == null ? "" : settings.address(), followersMax);
         this.settings = settings;
         this.followersMax = followersMax;
         this.build = build;
         this.scope = scope;
-        this.following = new Following(settings, serving, tree.generator);
+        this.followerProtocol = new FollowerProtocol(settings, feedProtocol, tree.generator);
     }
 
-    Proof proof() {
-        return scope == null ? Proof.PEER : Proof.ofToken(Company.keyOf(scope));
+    FollowerIdentity identity() {
+        return scope == null ? FollowerIdentity.PEER : FollowerIdentity.ofToken(Company.keyOf(scope));
     }
 
     void start() {
         isUp = true;
         seen.clear();
-        serving = tree.newServing(address, followersMax);
-        following = new Following(settings, serving, tree.generator);
-        following.runs(build);
+        feedProtocol = tree.newFeedProtocol(address, followersMax);
+        followerProtocol = new FollowerProtocol(settings, feedProtocol, tree.generator);
+        followerProtocol.runs(build);
         step(new FollowInput.TimePassed());
     }
 
@@ -61,7 +61,7 @@ final class Follower extends Node {
 
     @Nullable
     FeedStatus feedStatus() {
-        return serving.feedStatus();
+        return feedProtocol.feedStatus();
     }
 
     void step(FollowInput input) {
@@ -69,7 +69,7 @@ final class Follower extends Node {
             return;
         }
         FeedStatus before = feedStatus();
-        FollowEffects effects = following.step(tree.now(), input);
+        FollowEffects effects = followerProtocol.step(tree.now(), input);
         for (FollowEffects.Close close : effects.close()) {
             tree.count(close.reason() == Reason.RING ? "rings broken" : close.reason().name());
             Link link = sources.remove(close.link());
@@ -90,10 +90,10 @@ final class Follower extends Node {
             drain();
         }
         for (FollowEffects.Answered answered : effects.answers()) {
-            if (answered.ticket().link() == Ticket.OWN) {
-                Optional.ofNullable(open.remove(answered.ticket().id())).ifPresent(it -> it.accept(answered.reply()));
+            if (answered.returnAddress().link() == ReturnAddress.OWN) {
+                Optional.ofNullable(open.remove(answered.returnAddress().id())).ifPresent(it -> it.accept(answered.response()));
             } else {
-                answer(answered.ticket(), answered.reply());
+                answer(answered.returnAddress(), answered.response());
             }
         }
         wakeAt(effects.wakeAtMillis());
@@ -138,33 +138,33 @@ final class Follower extends Node {
     }
 
     @Override
-    void receivedFromAbove(Link link, Frame frame) {
+    void receivedFromAbove(Link link, FeedFrame frame) {
         FeedStatus ownStatus = feedStatus();
-        if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
-            Consumer<Reply> asker = reply -> link.sendUp(new Frame.Answer(ask.id(), reply));
+        if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
+            Consumer<FeedResponse> asker = response -> link.sendUp(new FeedFrame.Answer(ask.id(), response));
             if (check.build().equals(build)) {
                 asker.accept(Checks.answerOf(build));
             } else {
                 check(check.build(), asker);
             }
             return;
-        } else if (frame instanceof Frame.Try request) {
+        } else if (frame instanceof FeedFrame.Try request) {
             tree.company().tried(this, request);
             return;
-        } else if (frame instanceof Frame.Alive alive) {
+        } else if (frame instanceof FeedFrame.Alive alive) {
             boolean isBehind = ownStatus != null && ownStatus.cluster().equals(alive.cluster())
                     && alive.revision() < ownStatus.state().revision();
             if (isBehind) {
                 tree.count("sources behind");
             }
-        } else if (frame instanceof Frame.Part part && !link.hasBegun) {
+        } else if (frame instanceof FeedFrame.Part part && !link.hasBegun) {
             link.hasBegun = true;
             if (ownStatus != null && part.bytes().toArray()[1] != 1) {
                 tree.count("resumes");
             }
         }
         step(new FollowInput.Received(link.belowId, frame));
-        if (frame instanceof Frame.Alive && sources.containsKey(link.belowId)) {
+        if (frame instanceof FeedFrame.Alive && sources.containsKey(link.belowId)) {
             source = link;
         }
     }
@@ -193,8 +193,8 @@ final class Follower extends Node {
     }
 
     /** The application asks. */
-    void ask(Question question, Consumer<Reply> caller) {
+    void ask(FeedRequest request, Consumer<FeedResponse> caller) {
         open.put(++lastId, caller);
-        step(new FollowInput.Ask(new Ticket(Ticket.OWN, lastId), 10_000, question));
+        step(new FollowInput.Ask(new ReturnAddress(ReturnAddress.OWN, lastId), 10_000, request));
     }
 }

@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.StepWriter;
+import io.quarkiverse.raftconfig.properties.state.DeltaEncoder;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
@@ -24,8 +24,8 @@ class FollowingRulesTest {
     private static final ClusterId OTHER = new ClusterId(1, 2);
     private static final FollowInput NOTHING = new FollowInput.TimePassed();
 
-    private final Serving serving = new Serving(5, null);
-    private Following following = started();
+    private final FeedProtocol feedProtocol = new FeedProtocol(5, null);
+    private FollowerProtocol followerProtocol = started();
     private final ConfigState source = new ConfigState();
     private long now = 1_000;
 
@@ -36,8 +36,9 @@ class FollowingRulesTest {
 
         // when its source answers
         assertThat(step(new FollowInput.Connected(1)).send()).extracting(FollowEffects.Send::frame)
-                .allSatisfy(frame -> assertThat(frame).isInstanceOf(Frame.Follow.class));
-        assertThat(step(received(1, alive(OURS, 0))).send()).contains(new FollowEffects.Send(1, new Frame.Resume(OURS, null)));
+                .allSatisfy(frame -> assertThat(frame).isInstanceOf(FeedFrame.Follow.class));
+        assertThat(step(received(1, alive(OURS, 0))).send())
+                .contains(new FollowEffects.Send(1, new FeedFrame.Resume(OURS, null)));
         write();
         step(received(1, wholeState()));
 
@@ -55,7 +56,7 @@ class FollowingRulesTest {
         // when nothing listens, then the delay does not grow
         for (int i = 0; i < 50; i++) {
             long before = lastDialled;
-            now += Timing.QUICK_REDIAL_MILLIS_MAX;
+            now += FeedTiming.QUICK_REDIAL_MILLIS_MAX;
             step(NOTHING);
             assertThat(lastDialled).isGreaterThan(before);
             step(new FollowInput.Unreachable(lastDialled));
@@ -83,7 +84,7 @@ class FollowingRulesTest {
         long self = feedStatus().path().get(0);
 
         // when it turns out that its source gets the state from the follower itself
-        FollowEffects effects = step(received(1, new Frame.Alive(OURS, 1, hash(), 1, 0, List.of(7L, self), List.of())));
+        FollowEffects effects = step(received(1, new FeedFrame.Alive(OURS, 1, hash(), 1, 0, List.of(7L, self), List.of())));
 
         // then it leaves
         assertThat(effects.close()).containsExactly(new FollowEffects.Close(1, Reason.RING));
@@ -111,15 +112,16 @@ class FollowingRulesTest {
     void takesAStateThatNobodyConfirmsIfItFindsNoOtherAtItsStart() {
         // given a follower without a state, and a member without a majority
         write();
-        Frame.Alive aged = alive(OURS, 60_000);
+        FeedFrame.Alive aged = alive(OURS, 60_000);
 
         // when it meets that member, then it first looks for a better one
         assertThat(meet(aged).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
         long firstMet = now;
         while (!meet(aged).close().isEmpty()) {
-            assertThat(now - firstMet).isLessThan(Timing.START_MILLIS);
+            assertThat(now - firstMet).isLessThan(FeedTiming.START_MILLIS);
         }
-        assertThat(now - firstMet).isBetween(Timing.START_MILLIS, Timing.START_MILLIS + Timing.QUICK_REDIAL_MILLIS_MAX + 20);
+        assertThat(now - firstMet).isBetween(FeedTiming.START_MILLIS,
+                FeedTiming.START_MILLIS + FeedTiming.QUICK_REDIAL_MILLIS_MAX + 20);
 
         // and when it has the state, then it knows its age, and goes on looking
         assertThat(step(received(lastDialled, wholeState())).close()).extracting(FollowEffects.Close::reason)
@@ -153,7 +155,7 @@ class FollowingRulesTest {
         assertThat(meet(alive(OURS, 30_000)).close()).isEmpty();
 
         // when nothing arrives, then it leaves
-        now += Timing.AGE_MILLIS_MAX + 1;
+        now += FeedTiming.AGE_MILLIS_MAX + 1;
         assertThat(step(NOTHING).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
     }
 
@@ -165,10 +167,10 @@ class FollowingRulesTest {
 
         // when it meets a source of another cluster, then it refuses as long as its own cluster may be alive
         assertThat(meet(alive(OTHER, 0)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.OTHER_CLUSTER);
-        now += Timing.AGE_MILLIS_MAX + 1;
+        now += FeedTiming.AGE_MILLIS_MAX + 1;
 
         // and as long as the other one is empty, because a restore may follow
-        Frame.Alive empty = new Frame.Alive(OTHER, 0, 0, 1, 0, List.of(), List.of());
+        FeedFrame.Alive empty = new FeedFrame.Alive(OTHER, 0, 0, 1, 0, List.of(), List.of());
         assertThat(meet(empty).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.OTHER_CLUSTER);
         assertThat(meet(alive(OTHER, 0)).close()).isEmpty();
 
@@ -177,11 +179,11 @@ class FollowingRulesTest {
         assertThat(feedStatus().cluster()).isEqualTo(OTHER);
         assertThat(feedStatus().state().repairs()).isEqualTo(1);
         step(new FollowInput.Closed(lastDialled));
-        now += 10 * Timing.AGE_MILLIS_MAX;
+        now += 10 * FeedTiming.AGE_MILLIS_MAX;
         assertThat(meet(alive(OURS, 0)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.FORMER_CLUSTER);
 
         // not even after a restart with the state that it has kept
-        following = started();
+        followerProtocol = started();
         lastDialled = 0;
         assertThat(meet(alive(OURS, 0)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.FORMER_CLUSTER);
     }
@@ -192,7 +194,7 @@ class FollowingRulesTest {
         follow(OURS);
 
         // when it meets the other one, which knows that it has replaced the first
-        Frame.Alive other = new Frame.Alive(OTHER, 1, hash(), 1, 0, List.of(), List.of(OURS));
+        FeedFrame.Alive other = new FeedFrame.Alive(OTHER, 1, hash(), 1, 0, List.of(), List.of(OURS));
         now += 3_600_000;
         step(received(lastDialled, alive(OURS, 0)));
 
@@ -208,8 +210,8 @@ class FollowingRulesTest {
         follow(OURS);
 
         // when its source refers it to the follower itself
-        step(received(lastDialled, new Frame.Refer(List.of("me:1"))));
-        now += Timing.REDIAL_MILLIS;
+        step(received(lastDialled, new FeedFrame.Refer(List.of("me:1"))));
+        now += FeedTiming.REDIAL_MILLIS;
 
         // then it dials an address of its settings
         assertThat(step(NOTHING).dial()).extracting(FollowEffects.Dial::address).containsExactly("members:1");
@@ -219,49 +221,49 @@ class FollowingRulesTest {
     void asksTheNextSourceWhatTheLastOneHasNotAnswered() {
         // given a write on its way
         follow(OURS);
-        Ticket ticket = new Ticket(Ticket.OWN, 1);
-        Question write = new Question.Write(OURS, Bytes.EMPTY);
-        assertThat(step(new FollowInput.Ask(ticket, 60_000, write)).send()).contains(
-                new FollowEffects.Send(1, new Frame.Ask(1, 60_000, write)));
+        ReturnAddress returnAddress = new ReturnAddress(ReturnAddress.OWN, 1);
+        FeedRequest write = new FeedRequest.Write(OURS, Bytes.EMPTY);
+        assertThat(step(new FollowInput.Ask(returnAddress, 60_000, write)).send()).contains(
+                new FollowEffects.Send(1, new FeedFrame.Ask(1, 60_000, write)));
 
         // when the source is lost, and another one found, then the write is sent again
         step(new FollowInput.Closed(1));
         assertThat(meet(alive(OURS, 0)).send()).extracting(FollowEffects.Send::frame)
-                .anySatisfy(frame -> assertThat(frame).isInstanceOf(Frame.Ask.class));
+                .anySatisfy(frame -> assertThat(frame).isInstanceOf(FeedFrame.Ask.class));
 
         // and when it is answered, then the caller has to wait until the follower shows it
-        Reply reply = new Reply.Written(new Place(OURS, 2), Bytes.EMPTY, Verdicts.NOT_ASKED);
-        assertThat(step(received(lastDialled, new Frame.Answer(1, reply))).answers()).isEmpty();
+        FeedResponse response = new FeedResponse.Written(new ClusterRevision(OURS, 2), Bytes.EMPTY, Verdicts.NOT_ASKED);
+        assertThat(step(received(lastDialled, new FeedFrame.Answer(1, response))).answers()).isEmpty();
         write();
         assertThat(step(received(lastDialled, wholeState())).answers())
-                .containsExactly(new FollowEffects.Answered(ticket, reply));
+                .containsExactly(new FollowEffects.Answered(returnAddress, response));
     }
 
     @Test
     void aWriteWithoutAnAnswerHasAnUnknownOutcome() {
         follow(OURS);
-        step(new FollowInput.Ask(new Ticket(Ticket.OWN, 1), 100, new Question.Write(OURS, Bytes.EMPTY)));
-        step(new FollowInput.Ask(new Ticket(Ticket.OWN, 2), 100, new Question.Read(null)));
+        step(new FollowInput.Ask(new ReturnAddress(ReturnAddress.OWN, 1), 100, new FeedRequest.Write(OURS, Bytes.EMPTY)));
+        step(new FollowInput.Ask(new ReturnAddress(ReturnAddress.OWN, 2), 100, new FeedRequest.Read(null)));
         now += 100;
-        assertThat(step(NOTHING).answers()).extracting(answered -> ((Reply.Failed) answered.reply()).kind())
-                .containsExactly(Reply.QuestionFailure.OUTCOME_UNKNOWN, Reply.QuestionFailure.UNAVAILABLE);
+        assertThat(step(NOTHING).answers()).extracting(answered -> ((FeedResponse.Failed) answered.response()).kind())
+                .containsExactly(FeedResponse.FailureCause.OUTCOME_UNKNOWN, FeedResponse.FailureCause.UNAVAILABLE);
     }
 
     private long lastDialled;
 
-    /** With the state that {@link #serving} has. */
-    private Following started() {
-        return new Following(FollowSettings.of(List.of("members:1"), "me:1"), serving, new SplittableRandom(1));
+    /** With the state that {@link #feedProtocol} has. */
+    private FollowerProtocol started() {
+        return new FollowerProtocol(FollowSettings.of(List.of("members:1"), "me:1"), feedProtocol, new SplittableRandom(1));
     }
 
     private FollowEffects step(FollowInput input) {
-        FollowEffects effects = following.step(now, input);
+        FollowEffects effects = followerProtocol.step(now, input);
         effects.dial().forEach(dial -> lastDialled = dial.link());
         return effects;
     }
 
     /** It dials the next source, which accepts it. */
-    private FollowEffects meet(Frame.Alive alive) {
+    private FollowEffects meet(FeedFrame.Alive alive) {
         for (long before = lastDialled; lastDialled == before; now += 10) {
             step(NOTHING);
         }
@@ -275,12 +277,12 @@ class FollowingRulesTest {
         step(received(lastDialled, wholeState()));
     }
 
-    private static FollowInput received(long link, Frame frame) {
+    private static FollowInput received(long link, FeedFrame frame) {
         return new FollowInput.Received(link, frame);
     }
 
-    private Frame.Alive alive(ClusterId cluster, long ageMillis) {
-        return new Frame.Alive(cluster, source.published().revision(), hash(), source.published().lastApplied(), ageMillis,
+    private FeedFrame.Alive alive(ClusterId cluster, long ageMillis) {
+        return new FeedFrame.Alive(cluster, source.published().revision(), hash(), source.published().lastApplied(), ageMillis,
                 List.of(), List.of());
     }
 
@@ -288,10 +290,10 @@ class FollowingRulesTest {
         return source.published().propertiesHash();
     }
 
-    private Frame wholeState() {
-        StepWriter steps = new StepWriter();
-        steps.begin(source.published());
-        return new Frame.Part(true, Bytes.wrap(steps.next(10_000)));
+    private FeedFrame wholeState() {
+        DeltaEncoder encoder = new DeltaEncoder();
+        encoder.begin(source.published());
+        return new FeedFrame.Part(true, Bytes.wrap(encoder.next(10_000)));
     }
 
     private void write() {
@@ -302,6 +304,6 @@ class FollowingRulesTest {
     }
 
     private FeedStatus feedStatus() {
-        return Objects.requireNonNull(following.feedStatus());
+        return Objects.requireNonNull(followerProtocol.feedStatus());
     }
 }

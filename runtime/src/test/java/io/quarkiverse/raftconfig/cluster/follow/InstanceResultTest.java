@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.follow.Tally.InstanceResult;
-import io.quarkiverse.raftconfig.cluster.follow.Tally.Vote;
+import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
+import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
 
 /** What people read about a trial that has failed. */
 class InstanceResultTest {

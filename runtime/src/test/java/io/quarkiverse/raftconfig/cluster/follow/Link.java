@@ -16,8 +16,8 @@ final class Link {
     int bytesPerMilli = 100_000;
     private final VirtualTime time;
     private final long latencyMicros;
-    private final Packets up = new Packets();
-    private final Packets down = new Packets();
+    private final FrameFragmenter up = new FrameFragmenter();
+    private final FrameFragmenter down = new FrameFragmenter();
     private long sentUntilMicros;
     private int inBuffer;
     /** Whether the first step after the connection was opened has begun. */
@@ -41,8 +41,8 @@ final class Link {
     }
 
     /** From the source to the follower. */
-    void sendDown(Frame frame) {
-        for (byte[] packet : Packets.of(frame)) {
+    void sendDown(FeedFrame frame) {
+        for (byte[] packet : FrameFragmenter.of(frame)) {
             if (below.scope != null) {
                 above.tree.company().requireNoMark(below, packet, "a frame to a holder");
             }
@@ -66,16 +66,16 @@ final class Link {
     }
 
     private void arriveBelow(byte[] packet) {
-        Frame frame = isUsable() ? down.received(packet) : null;
+        FeedFrame frame = isUsable() ? down.received(packet) : null;
         if (frame != null) {
             below.receivedFromAbove(this, frame);
         }
     }
 
-    void sendUp(Frame frame) {
-        for (byte[] packet : Packets.of(frame)) {
+    void sendUp(FeedFrame frame) {
+        for (byte[] packet : FrameFragmenter.of(frame)) {
             time.schedule(latencyMicros, () -> {
-                Frame received = isUsable() ? up.received(packet) : null;
+                FeedFrame received = isUsable() ? up.received(packet) : null;
                 if (received != null) {
                     above.receivedFromBelow(this, received);
                 }

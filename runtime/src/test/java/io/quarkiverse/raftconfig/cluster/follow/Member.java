@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.InSession;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
 /** A simple model of a member: it applies what the cluster commits, sooner or later, and knows whether that is all. */
@@ -65,7 +65,7 @@ final class Member extends Node {
             if (isFormer ? tree.isFormerClusterAlive && !isCut : hearsLeader() && state == cluster.newest()) {
                 confirmedAtMillis = tree.now();
             }
-            serving.publish(new FeedStatus(cluster.id, state, confirmedAtMillis, List.of(), tree.truth.before(cluster)));
+            feedProtocol.publish(new FeedStatus(cluster.id, state, confirmedAtMillis, List.of(), tree.truth.before(cluster)));
             drain();
         }
     }
@@ -73,12 +73,12 @@ final class Member extends Node {
     /** The leader serves nobody while others can. */
     void limit() {
         List<String> others = tree.members.stream().filter(it -> it != this && it.hearsLeader()).map(it -> it.address).toList();
-        serving.limit(tree.now(), isLeader() && !others.isEmpty() ? 0 : tree.options.followersOfMember(), others);
+        feedProtocol.limit(tree.now(), isLeader() && !others.isEmpty() ? 0 : tree.options.followersOfMember(), others);
     }
 
     void restart() {
         isUp = true;
-        serving = tree.newServing(address, tree.options.followersOfMember());
+        feedProtocol = tree.newFeedProtocol(address, tree.options.followersOfMember());
         limit();
         publish();
     }
@@ -90,26 +90,29 @@ final class Member extends Node {
                 return;
             }
             Truth.Cluster current = cluster;
-            Question question = ask.question();
-            if (question instanceof Question.Write write && !write.cluster().equals(current.id)) {
-                answer(ask.ticket(), new Reply.Failed(Reply.QuestionFailure.OUTCOME_UNKNOWN, "it began in another cluster"));
-            } else if (question instanceof Question.Write write) {
-                InSession command = (InSession) CommandCodec.decode(write.command().toArray());
+            FeedRequest request = ask.request();
+            if (request instanceof FeedRequest.Write write && !write.cluster().equals(current.id)) {
+                answer(ask.returnAddress(),
+                        new FeedResponse.Failed(FeedResponse.FailureCause.OUTCOME_UNKNOWN, "it began in another cluster"));
+            } else if (request instanceof FeedRequest.Write write) {
+                SessionCommand command = (SessionCommand) CommandCodec.decode(write.command().toArray());
                 Outcome outcome = tree.truth.apply(command, tree.now());
                 tree.committed();
-                Place place = new Place(current.id, current.newest().revision());
-                answer(ask.ticket(), new Reply.Written(place, Bytes.wrap(OutcomeCodec.encode(outcome)), Verdicts.NOT_ASKED));
-            } else if (question instanceof Question.Read read) {
+                ClusterRevision clusterRevision = new ClusterRevision(current.id, current.newest().revision());
+                answer(ask.returnAddress(), new FeedResponse.Written(clusterRevision, Bytes.wrap(OutcomeCodec.encode(outcome)),
+                        Verdicts.NOT_ASKED));
+            } else if (request instanceof FeedRequest.Read read) {
                 if (read.command() != null) {
                     tree.count("dry runs");
                 }
-                answer(ask.ticket(), new Reply.ReadAt(new Place(current.id, current.newest().revision()), Verdicts.NOT_ASKED));
+                answer(ask.returnAddress(), new FeedResponse.ReadAt(
+                        new ClusterRevision(current.id, current.newest().revision()), Verdicts.NOT_ASKED));
             }
         });
     }
 
     @Override
-    void receivedFromAbove(Link link, Frame frame) {
+    void receivedFromAbove(Link link, FeedFrame frame) {
         throw new AssertionError("a member follows nobody");
     }
 

@@ -18,11 +18,11 @@ abstract class Node {
     final Tree tree;
     final String address;
     final Map<Long, Link> followers = new TreeMap<>();
-    Serving serving;
+    FeedProtocol feedProtocol;
     boolean isUp = true;
     boolean isCut;
     private long lastLink;
-    private final Map<Ticket, Consumer<Reply>> questions = new HashMap<>();
+    private final Map<ReturnAddress, Consumer<FeedResponse>> questions = new HashMap<>();
     private long lastQuestion;
     /** To followers. */
     long bytesSent;
@@ -30,7 +30,7 @@ abstract class Node {
     Node(Tree tree, String address, int followersMax) {
         this.tree = tree;
         this.address = address;
-        this.serving = tree.newServing(address, followersMax);
+        this.feedProtocol = tree.newFeedProtocol(address, followersMax);
     }
 
     /** Sends all that there is, to all that have room. */
@@ -43,7 +43,7 @@ abstract class Node {
 
     private void drain(long now, Link link) {
         while (isUp && link.hasRoom()) {
-            Frame frame = serving.next(now, link.aboveId);
+            FeedFrame frame = feedProtocol.next(now, link.aboveId);
             if (frame == null) {
                 return;
             }
@@ -55,7 +55,7 @@ abstract class Node {
     final void tick() {
         if (!followers.isEmpty()) {
             drain();
-            for (long over : serving.over(tree.now())) {
+            for (long over : feedProtocol.over(tree.now())) {
                 Link link = followers.get(over);
                 if (link != null) {
                     closedBelow(link);
@@ -72,30 +72,30 @@ abstract class Node {
     }
 
     /** Asks an instance of this build, which follows this node. */
-    final void check(Build build, Consumer<Reply> caller) {
+    final void check(Build build, Consumer<FeedResponse> caller) {
         long id = ++lastQuestion;
-        long link = serving.ask(id, 1_000, new Question.Check(build, Bytes.EMPTY, null));
-        if (link == Ticket.OWN) {
-            caller.accept(new Reply.Failed(Reply.QuestionFailure.UNAVAILABLE, "no such build"));
+        long link = feedProtocol.ask(id, 1_000, new FeedRequest.Check(build, Bytes.EMPTY, null));
+        if (link == ReturnAddress.OWN) {
+            caller.accept(new FeedResponse.Failed(FeedResponse.FailureCause.UNAVAILABLE, "no such build"));
         } else {
-            questions.put(new Ticket(link, id), caller);
+            questions.put(new ReturnAddress(link, id), caller);
             drain();
         }
     }
 
-    final void receivedFromBelow(Link link, Frame frame) {
+    final void receivedFromBelow(Link link, FeedFrame frame) {
         if (followers.containsKey(link.aboveId)) {
-            Frame left = serving.received(tree.now(), link.aboveId, frame, link.below.proof());
-            if (left instanceof Frame.Ask ask) {
-                asked(new FollowInput.Ask(new Ticket(link.aboveId, ask.id()), ask.timeoutMillis(), ask.question()));
-            } else if (left instanceof Frame.Answer answer) {
-                Optional.ofNullable(questions.remove(new Ticket(link.aboveId, answer.id())))
-                        .ifPresent(it -> it.accept(answer.reply()));
+            FeedFrame left = feedProtocol.received(tree.now(), link.aboveId, frame, link.below.identity());
+            if (left instanceof FeedFrame.Ask ask) {
+                asked(new FollowInput.Ask(new ReturnAddress(link.aboveId, ask.id()), ask.timeoutMillis(), ask.request()));
+            } else if (left instanceof FeedFrame.Answer answer) {
+                Optional.ofNullable(questions.remove(new ReturnAddress(link.aboveId, answer.id())))
+                        .ifPresent(it -> it.accept(answer.response()));
             }
-            if (frame instanceof Frame.Follow follow && follow.address() != null) {
+            if (frame instanceof FeedFrame.Follow follow && follow.address() != null) {
                 // Another follower may have been referred to this one.
                 drain();
-            } else if (!(frame instanceof Frame.Report)) {
+            } else if (!(frame instanceof FeedFrame.Report)) {
                 drain(tree.now(), link);
             }
         }
@@ -103,12 +103,12 @@ abstract class Node {
 
     final void closedBelow(Link link) {
         if (followers.remove(link.aboveId) != null) {
-            serving.closed(link.aboveId);
+            feedProtocol.closed(link.aboveId);
         }
     }
 
-    final void answer(Ticket ticket, Reply reply) {
-        serving.answer(tree.now(), ticket, reply);
+    final void answer(ReturnAddress returnAddress, FeedResponse response) {
+        feedProtocol.answer(tree.now(), returnAddress, response);
         drain();
     }
 
@@ -123,7 +123,7 @@ abstract class Node {
 
     abstract void asked(FollowInput.Ask ask);
 
-    abstract void receivedFromAbove(Link link, Frame frame);
+    abstract void receivedFromAbove(Link link, FeedFrame frame);
 
     abstract void closedAbove(Link link);
 

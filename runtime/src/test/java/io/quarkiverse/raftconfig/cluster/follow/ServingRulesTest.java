@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.raft.ClusterId;
 class ServingRulesTest {
     private static final ClusterId CLUSTER = new ClusterId(1, 1);
 
-    private final Serving serving = new Serving(2, null);
+    private final FeedProtocol feedProtocol = new FeedProtocol(2, null);
     private long now = 1_000;
 
     @Test
@@ -31,8 +31,8 @@ class ServingRulesTest {
 
         // when a third one comes, then it is referred to that one, and gets nothing else
         follow(3, null);
-        assertThat(frames(3)).containsExactly(new Frame.Refer(List.of("one:1")));
-        assertThat(serving.census().total().followers()).isEqualTo(2);
+        assertThat(frames(3)).containsExactly(new FeedFrame.Refer(List.of("one:1")));
+        assertThat(feedProtocol.census().total().followers()).isEqualTo(2);
     }
 
     @Test
@@ -47,14 +47,14 @@ class ServingRulesTest {
         follow(3, "three:1");
 
         // then it is served, and another one is sent there, but served until it has left
-        assertThat(frames(3)).singleElement().isInstanceOf(Frame.Alive.class);
-        assertThat(frames(1)).containsExactly(new Frame.Refer(List.of("three:1")));
-        now += Timing.ALIVE_MILLIS;
+        assertThat(frames(3)).singleElement().isInstanceOf(FeedFrame.Alive.class);
+        assertThat(frames(1)).containsExactly(new FeedFrame.Refer(List.of("three:1")));
+        now += FeedTiming.ALIVE_MILLIS;
         publish();
-        assertThat(frames(1)).singleElement().isInstanceOf(Frame.Alive.class);
-        assertThat(serving.over(now)).isEmpty();
-        now += Timing.LEAVE_MILLIS_MAX;
-        assertThat(serving.over(now)).containsExactly(1L);
+        assertThat(frames(1)).singleElement().isInstanceOf(FeedFrame.Alive.class);
+        assertThat(feedProtocol.over(now)).isEmpty();
+        now += FeedTiming.LEAVE_MILLIS_MAX;
+        assertThat(feedProtocol.over(now)).containsExactly(1L);
     }
 
     @Test
@@ -62,19 +62,19 @@ class ServingRulesTest {
         publish();
         follow(1, "one:1");
         frames(1);
-        serving.limit(now, 0, List.of("b:1", "c:1"));
-        assertThat(frames(1)).containsExactly(new Frame.Refer(List.of("b:1", "c:1")));
+        feedProtocol.limit(now, 0, List.of("b:1", "c:1"));
+        assertThat(frames(1)).containsExactly(new FeedFrame.Refer(List.of("b:1", "c:1")));
         follow(2, "two:1");
-        assertThat(frames(2)).containsExactly(new Frame.Refer(List.of("b:1", "c:1")));
+        assertThat(frames(2)).containsExactly(new FeedFrame.Refer(List.of("b:1", "c:1")));
     }
 
     @Test
     void whoMayNotServeIsNoAddressForOthers() {
         publish();
-        serving.received(now, 1, new Frame.Follow(1, "forged:1"), Proof.SHARED_TOKEN);
+        feedProtocol.received(now, 1, new FeedFrame.Follow(1, "forged:1"), FollowerIdentity.SHARED_TOKEN);
         follow(2, null);
         follow(3, null);
-        assertThat(frames(3)).containsExactly(new Frame.Refer(List.of()));
+        assertThat(frames(3)).containsExactly(new FeedFrame.Refer(List.of()));
     }
 
     @Test
@@ -85,17 +85,17 @@ class ServingRulesTest {
         follow(2, null);
         frames(1);
         frames(2);
-        report(1, new Frame.Report(11, 7));
-        report(2, new Frame.Report(21, 5));
-        assertThat(serving.census().total()).isEqualTo(new Frame.Report(32, 5));
+        report(1, new FeedFrame.Report(11, 7));
+        report(2, new FeedFrame.Report(21, 5));
+        assertThat(feedProtocol.census().total()).isEqualTo(new FeedFrame.Report(32, 5));
 
         // when somebody waits for revision 7, and one is lost before it has it
-        SortedMap<Long, Frame.Report> asked = serving.belowByLink();
-        assertThat(serving.awaited(7, asked)).isEqualTo(new Reply.Awaited(32, 21, 0));
-        serving.closed(2);
+        SortedMap<Long, FeedFrame.Report> asked = feedProtocol.belowByLink();
+        assertThat(feedProtocol.awaited(7, asked)).isEqualTo(new FeedResponse.Awaited(32, 21, 0));
+        feedProtocol.closed(2);
 
         // then it is reported as lost
-        assertThat(serving.awaited(7, asked)).isEqualTo(new Reply.Awaited(32, 0, 21));
+        assertThat(feedProtocol.awaited(7, asked)).isEqualTo(new FeedResponse.Awaited(32, 0, 21));
     }
 
     @Test
@@ -103,10 +103,10 @@ class ServingRulesTest {
         publish();
         follow(1, null);
         follow(2, null);
-        now += Timing.AGE_MILLIS_MAX;
-        report(2, new Frame.Report(1, 0));
+        now += FeedTiming.AGE_MILLIS_MAX;
+        report(2, new FeedFrame.Report(1, 0));
         now += 1;
-        assertThat(serving.over(now)).containsExactly(1L);
+        assertThat(feedProtocol.over(now)).containsExactly(1L);
     }
 
     @Test
@@ -116,13 +116,13 @@ class ServingRulesTest {
         publish();
         follow(1, null);
         follow(2, null);
-        serving.received(now, 1, new Frame.Builds(List.of(orders)), Proof.SHARED_TOKEN);
-        serving.received(now, 2, new Frame.Builds(List.of(orders)), Proof.SHARED_TOKEN);
-        now += Timing.ALIVE_MILLIS;
-        report(2, new Frame.Report(1, 0));
+        feedProtocol.received(now, 1, new FeedFrame.Builds(List.of(orders)), FollowerIdentity.SHARED_TOKEN);
+        feedProtocol.received(now, 2, new FeedFrame.Builds(List.of(orders)), FollowerIdentity.SHARED_TOKEN);
+        now += FeedTiming.ALIVE_MILLIS;
+        report(2, new FeedFrame.Report(1, 0));
 
         // when the application is asked, then the other one gets the question
-        assertThat(serving.ask(1, 1_000, new Question.Check(orders, Bytes.EMPTY, null))).isEqualTo(2);
+        assertThat(feedProtocol.ask(1, 1_000, new FeedRequest.Check(orders, Bytes.EMPTY, null))).isEqualTo(2);
     }
 
     @Test
@@ -131,10 +131,11 @@ class ServingRulesTest {
         publish();
         follow(1, "one:1");
 
-        serving.received(now, 1, new Frame.Builds(builds("a", 400)), Proof.PEER);
+        feedProtocol.received(now, 1, new FeedFrame.Builds(builds("a", 400)), FollowerIdentity.PEER);
 
-        assertThat(Build.announced(serving.census().builds(), own)).hasSize(401).contains(own).doesNotContain(Build.UNKNOWN);
-        assertThat(serving.ask(1, 1_000, new Question.Check(new Build("a399", "1"), Bytes.EMPTY, null))).isEqualTo(1);
+        assertThat(Build.announced(feedProtocol.census().builds(), own)).hasSize(401).contains(own)
+                .doesNotContain(Build.UNKNOWN);
+        assertThat(feedProtocol.ask(1, 1_000, new FeedRequest.Check(new Build("a399", "1"), Bytes.EMPTY, null))).isEqualTo(1);
     }
 
     @Test
@@ -143,17 +144,17 @@ class ServingRulesTest {
         Build own = new Build("zoo", "1");
         publish();
         follow(1, "one:1");
-        serving.received(now, 1, new Frame.Builds(builds("a", 1_024)), Proof.PEER);
-        assertThat(serving.census().builds()).hasSize(1_024).doesNotContain(Build.UNKNOWN);
+        feedProtocol.received(now, 1, new FeedFrame.Builds(builds("a", 1_024)), FollowerIdentity.PEER);
+        assertThat(feedProtocol.census().builds()).hasSize(1_024).doesNotContain(Build.UNKNOWN);
 
         // when there is one more: on this node, on another follower, or on the same one
-        assertThat(Build.announced(serving.census().builds(), own)).hasSize(1_024).contains(own, Build.UNKNOWN);
+        assertThat(Build.announced(feedProtocol.census().builds(), own)).hasSize(1_024).contains(own, Build.UNKNOWN);
         follow(2, "two:1");
-        serving.received(now, 2, new Frame.Builds(builds("b", 1)), Proof.PEER);
-        assertThat(serving.census().builds()).hasSize(1_024).contains(Build.UNKNOWN);
-        serving.closed(2);
-        serving.received(now, 1, new Frame.Builds(builds("a", 1_025)), Proof.PEER);
-        assertThat(serving.census().builds()).hasSize(1_024).contains(Build.UNKNOWN);
+        feedProtocol.received(now, 2, new FeedFrame.Builds(builds("b", 1)), FollowerIdentity.PEER);
+        assertThat(feedProtocol.census().builds()).hasSize(1_024).contains(Build.UNKNOWN);
+        feedProtocol.closed(2);
+        feedProtocol.received(now, 1, new FeedFrame.Builds(builds("a", 1_025)), FollowerIdentity.PEER);
+        assertThat(feedProtocol.census().builds()).hasSize(1_024).contains(Build.UNKNOWN);
     }
 
     private static List<Build> builds(String prefix, int count) {
@@ -161,20 +162,20 @@ class ServingRulesTest {
     }
 
     private void publish() {
-        serving.publish(new FeedStatus(CLUSTER, new ConfigState().published(), now, List.of(), List.of()));
+        feedProtocol.publish(new FeedStatus(CLUSTER, new ConfigState().published(), now, List.of(), List.of()));
     }
 
     private void follow(long link, @Nullable String address) {
-        serving.received(now, link, new Frame.Follow(link, address), Proof.PEER);
+        feedProtocol.received(now, link, new FeedFrame.Follow(link, address), FollowerIdentity.PEER);
     }
 
-    private void report(long link, Frame.Report below) {
-        serving.received(now, link, below, Proof.PEER);
+    private void report(long link, FeedFrame.Report below) {
+        feedProtocol.received(now, link, below, FollowerIdentity.PEER);
     }
 
-    private List<Frame> frames(long link) {
-        List<Frame> frames = new ArrayList<>();
-        for (Frame frame = serving.next(now, link); frame != null; frame = serving.next(now, link)) {
+    private List<FeedFrame> frames(long link) {
+        List<FeedFrame> frames = new ArrayList<>();
+        for (FeedFrame frame = feedProtocol.next(now, link); frame != null; frame = feedProtocol.next(now, link)) {
             frames.add(frame);
         }
         return frames;

@@ -2,12 +2,12 @@ package io.quarkiverse.raftconfig.cluster.follow;
 
 import java.util.List;
 
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
-import io.quarkiverse.raftconfig.properties.state.Projection;
-import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.ScopeProjection;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 
 /** Serves holders whose key for secrets is the text of their scope. */
-record TestTokens(Encryption encryption) implements TokenAuthority {
+record TestTokens(SecretEncryption encryption) implements TokenAuthority {
 
     @Override
     public Issued issue(String application, List<String> profiles, boolean readsSharedSecrets) {
@@ -20,12 +20,12 @@ record TestTokens(Encryption encryption) implements TokenAuthority {
     }
 
     @Override
-    public Projection.Secrets secretsOf(Scope scope) {
+    public ScopeProjection.Secrets secretsOf(TokenScope scope) {
         return encryption.forHolders(scope.text());
     }
 
     @Override
-    public void lacksKeyFor(Scope scope, String name) {
+    public void lacksKeyFor(TokenScope scope, String name) {
     }
 
     @Override

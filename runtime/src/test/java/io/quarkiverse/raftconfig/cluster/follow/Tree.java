@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 
 /** Three members and their followers, in one thread and virtual time. The same seed gives the same run. */
@@ -70,7 +70,7 @@ final class Tree {
         }
         for (int i = 0; i < options.followers; i++) {
             String address = i < options.serving ? "f" + i : null;
-            Scope scope = hasHolders && address == null && i % 2 == 0 ? Company.SCOPES.get(i / 2 % Company.SCOPES.size())
+            TokenScope scope = hasHolders && address == null && i % 2 == 0 ? Company.SCOPES.get(i / 2 % Company.SCOPES.size())
                     : null;
             followers.add(new Follower(this, new FollowSettings(addresses, address, 10_000, options.moveMillis / 2,
                     options.moveMillis * 3 / 2), address == null ? 0 : options.followersMax,
@@ -93,8 +93,8 @@ final class Tree {
         return isFaulty;
     }
 
-    Serving newServing(String address, int followersMax) {
-        return new Serving(followersMax, company == null ? null : company.authorityOf(address));
+    FeedProtocol newFeedProtocol(String address, int followersMax) {
+        return new FeedProtocol(followersMax, company == null ? null : company.authorityOf(address));
     }
 
     long now() {

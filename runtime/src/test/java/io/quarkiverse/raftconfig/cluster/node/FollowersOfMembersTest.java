@@ -18,9 +18,9 @@ import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -35,25 +35,25 @@ class FollowersOfMembersTest {
     @Test
     void aMemberWaitsForTheFollowersOfAllMembers() {
         // given two members with followers, of which one is behind
-        cluster.node(members.get(0)).serves(followers(new Reply.Awaited(3, 1, 0)));
-        cluster.node(members.get(1)).serves(followers(new Reply.Awaited(20, 0, 2)));
+        cluster.node(members.get(0)).serves(followers(new FeedResponse.Awaited(3, 1, 0)));
+        cluster.node(members.get(1)).serves(followers(new FeedResponse.Awaited(20, 0, 2)));
 
         // then each member counts all of them
         for (NodeId member : members) {
-            assertThat(await(member)).isEqualTo(new Reply.Awaited(23, 1, 2));
+            assertThat(await(member)).isEqualTo(new FeedResponse.Awaited(23, 1, 2));
         }
 
         // when one of the members is gone, then only the others are counted
         cluster.crash(members.get(0));
-        assertThat(await(members.get(2))).isEqualTo(new Reply.Awaited(20, 0, 2));
+        assertThat(await(members.get(2))).isEqualTo(new FeedResponse.Awaited(20, 0, 2));
     }
 
     @Test
     void aMemberThatDoesNotAnswerDelaysTheOthersUntilTheTimeout() {
         cluster.node(members.get(0)).serves(followers(new CompletableFuture<>()));
-        cluster.node(members.get(1)).serves(followers(new Reply.Awaited(20, 0, 2)));
+        cluster.node(members.get(1)).serves(followers(new FeedResponse.Awaited(20, 0, 2)));
         long begunAt = cluster.time().nowMillis();
-        assertThat(await(members.get(1))).isEqualTo(new Reply.Awaited(20, 0, 2));
+        assertThat(await(members.get(1))).isEqualTo(new FeedResponse.Awaited(20, 0, 2));
         assertThat(cluster.time().nowMillis() - begunAt).isBetween(500L, 600L);
     }
 
@@ -120,7 +120,7 @@ class FollowersOfMembersTest {
             }
 
             @Override
-            public CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
+            public CompletionStage<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
                 asked.add(question.build());
                 return new CompletableFuture<>();
             }
@@ -173,13 +173,13 @@ class FollowersOfMembersTest {
         }
 
         @Override
-        public Frame.Report total() {
-            return Frame.Report.NONE;
+        public FeedFrame.Report total() {
+            return FeedFrame.Report.NONE;
         }
 
         @Override
-        public CompletionStage<Reply.Awaited> await(long revision, long timeoutMillis) {
-            return CompletableFuture.completedFuture(Reply.Awaited.NOBODY);
+        public CompletionStage<FeedResponse.Awaited> await(long revision, long timeoutMillis) {
+            return CompletableFuture.completedFuture(FeedResponse.Awaited.NOBODY);
         }
 
         @Override
@@ -188,10 +188,11 @@ class FollowersOfMembersTest {
         }
 
         @Override
-        public CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
+        public CompletionStage<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
             asked.add(question.build());
             return CompletableFuture
-                    .completedFuture(new Reply.Checked(List.of(new Reply.Problem("limit", "is asked as a follower"))));
+                    .completedFuture(
+                            new FeedResponse.Checked(List.of(new FeedResponse.Problem("limit", "is asked as a follower"))));
         }
 
         @Override
@@ -200,23 +201,23 @@ class FollowersOfMembersTest {
         }
     }
 
-    private Reply.Awaited await(NodeId through) {
+    private FeedResponse.Awaited await(NodeId through) {
         return cluster.get(cluster.node(through).awaitOnFollowers(1, 500));
     }
 
-    private static Followers followers(Reply.Awaited awaited) {
+    private static Followers followers(FeedResponse.Awaited awaited) {
         return followers(CompletableFuture.completedFuture(awaited));
     }
 
-    private static Followers followers(CompletionStage<Reply.Awaited> awaited) {
+    private static Followers followers(CompletionStage<FeedResponse.Awaited> awaited) {
         return new Followers() {
             @Override
-            public Frame.Report total() {
-                return Frame.Report.NONE;
+            public FeedFrame.Report total() {
+                return FeedFrame.Report.NONE;
             }
 
             @Override
-            public CompletionStage<Reply.Awaited> await(long revision, long timeoutMillis) {
+            public CompletionStage<FeedResponse.Awaited> await(long revision, long timeoutMillis) {
                 return awaited;
             }
         };

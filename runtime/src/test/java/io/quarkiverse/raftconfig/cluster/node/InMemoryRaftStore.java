@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.SnapshotSink;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
@@ -115,7 +115,7 @@ public final class InMemoryRaftStore implements RaftStore {
     }
 
     private final Disk disk;
-    private final Identity identity;
+    private final NodeIdentity identity;
     private final @Nullable FoundingRecord founding;
     private @Nullable Recovered recovered;
     private volatile Consumer<StoreWrite> beforePersist = write -> {
@@ -126,7 +126,7 @@ public final class InMemoryRaftStore implements RaftStore {
 
     private InMemoryRaftStore(Disk disk) {
         this.disk = disk;
-        this.identity = new Identity(disk.nodeId, disk.storageId, disk.clusterId);
+        this.identity = new NodeIdentity(disk.nodeId, disk.storageId, disk.clusterId);
         this.founding = disk.founding;
         this.recovered = new Recovered(disk.hardState, disk.snapshot, disk.base, disk.entries, disk.commitIndex);
     }
@@ -157,7 +157,7 @@ public final class InMemoryRaftStore implements RaftStore {
     }
 
     @Override
-    public Identity identity() {
+    public NodeIdentity identity() {
         return identity;
     }
 

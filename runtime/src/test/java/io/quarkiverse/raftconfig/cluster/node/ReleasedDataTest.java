@@ -33,14 +33,15 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
@@ -48,7 +49,6 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RestorePart;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -143,8 +143,8 @@ class ReleasedDataTest {
                 defaults.snapshotBytes(), defaults.inFlightMax(), defaults.idempotencyKeysMax(),
                 defaults.idempotencyAgeMillis());
         nodes.put(id, RaftNode.start(settings,
-                new RaftNode.Ports(loop, new VirtualLanes(time, () -> 100).lanes(), store, network.transport(loop),
-                        new WorkTimes()),
+                new RaftNode.Ports(loop, new VirtualLanes(time, () -> 100).executors(), store, network.transport(loop),
+                        new WorkTimeMetrics()),
                 new SplittableRandom(id.hashCode())));
     }
 
@@ -165,7 +165,7 @@ class ReleasedDataTest {
         JsonNode then = all.get("state");
         // The HTTP API has added the plan to its property. Plans are compared below.
         then.findParents("planned").forEach(it -> ((ObjectNode) it).remove("planned"));
-        VisibleState state = stored.visible();
+        ClientVisibleState state = stored.visible();
         assertThat(properties(state.table().properties().values())).isEqualTo(then.get("properties"));
         assertThat(revisions(state.newestFirst().toList())).isEqualTo(then.get("revisions"));
         for (Map.Entry<String, JsonNode> past : then.get("then").properties()) {
@@ -177,10 +177,10 @@ class ReleasedDataTest {
         assertThat(stored.formerClusters().ids()).map(TextNode::valueOf).map(JsonNode.class::cast)
                 .containsExactlyElementsOf(then.path("replaced"));
 
-        ClearState clear = new Encryption("", new Keyring(ReleasedData.KEY, List.of(ReleasedData.PREVIOUS_KEY)),
-                NameRules.DEFAULTS, Map::of).clear(stored);
+        DecryptedState decrypted = new SecretEncryption("", new Keyring(ReleasedData.KEY, List.of(ReleasedData.PREVIOUS_KEY)),
+                NameRules.DEFAULTS, Map::of).decrypted(stored);
         for (Map.Entry<String, JsonNode> secret : all.path("secrets").properties()) {
-            assertThat(clear.get(secret.getKey()).map(Property::value)).contains(secret.getValue().textValue());
+            assertThat(decrypted.get(secret.getKey()).map(Property::value)).contains(secret.getValue().textValue());
         }
     }
 

@@ -11,9 +11,9 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.node.host.StoreWriter;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.Entry;
@@ -34,7 +34,7 @@ class StoreWriterTest {
     private final InMemoryRaftStore store = new InMemoryRaftStore.Disk(new NodeId("n1"), new StorageId(1, 1)).open();
     private final List<StoreWrite> commits = new ArrayList<>();
     private final List<String> told = new ArrayList<>();
-    private final StoreWriter writer = new StoreWriter(store, lanes.lanes().store(), loop, new WorkTimes(),
+    private final StoreWriter writer = new StoreWriter(store, lanes.executors().store(), loop, new WorkTimeMetrics(),
             () -> told.add("committed"),
             failure -> told.add("failed"));
 
@@ -159,9 +159,9 @@ class StoreWriterTest {
     @Test
     void closesTheStoreThoughTheLoopHasEnded() {
         // given a disk that is busy, and a loop that refuses tasks by the time that it answers
-        StoreWriter late = new StoreWriter(store, lanes.lanes().store(), loop(task -> {
+        StoreWriter late = new StoreWriter(store, lanes.executors().store(), loop(task -> {
             throw new RejectedExecutionException("of this test");
-        }), new WorkTimes(), () -> told.add("committed"), failure -> told.add("failed"));
+        }), new WorkTimeMetrics(), () -> told.add("committed"), failure -> told.add("failed"));
         late.write(append(entry(1, 1)), () -> told.add("first"));
 
         // when the store is closed behind it
@@ -176,9 +176,9 @@ class StoreWriterTest {
     @Test
     void closesTheStoreThoughThereIsNoMemoryToTellOfAFailure() {
         // given a write after which no callback can run
-        StoreWriter starved = new StoreWriter(store, lanes.lanes().store(), loop(task -> {
+        StoreWriter starved = new StoreWriter(store, lanes.executors().store(), loop(task -> {
             throw new OutOfMemoryError("of this test");
-        }), new WorkTimes(), () -> told.add("committed"), failure -> told.add("failed"));
+        }), new WorkTimeMetrics(), () -> told.add("committed"), failure -> told.add("failed"));
         starved.write(append(entry(1, 1)), () -> told.add("first"));
         assertThatThrownBy(() -> time.passMillis(10)).isInstanceOf(OutOfMemoryError.class);
 
@@ -190,8 +190,8 @@ class StoreWriterTest {
         assertThat(told).containsExactly("afterwards");
     }
 
-    private static Loop loop(Executor executor) {
-        return new Loop() {
+    private static NodeEventLoop loop(Executor executor) {
+        return new NodeEventLoop() {
             @Override
             public void execute(Runnable task) {
                 executor.execute(task);

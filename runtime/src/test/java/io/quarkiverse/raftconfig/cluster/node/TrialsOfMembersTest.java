@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
-import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
-import io.quarkiverse.raftconfig.cluster.trial.Conductor.Verdict;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
+import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -49,8 +49,8 @@ class TrialsOfMembersTest {
     @Test
     void allTryAValueBeforeItIsWritten() {
         // when the value is tried, and nobody objects
-        ConductedTrial conducted = conduct(conductor);
-        Verdict verdict = cluster.get(conducted.verdict());
+        CoordinatedTrial coordinated = conduct(conductor);
+        Verdict verdict = cluster.get(coordinated.verdict());
 
         // then one other instance has used it first, and then all do
         assertThat(verdict.reason()).as("%s", verdict).isEqualTo(Reason.AGREED);
@@ -60,7 +60,7 @@ class TrialsOfMembersTest {
         assertThat(apps).filteredOn(it -> !it.equals(first)).allMatch(it -> it.sinceMillis - first.sinceMillis > 5_000);
 
         // and nobody after the end
-        conducted.end(0);
+        coordinated.end(0);
         cluster.await(() -> !isTried());
     }
 
@@ -87,13 +87,13 @@ class TrialsOfMembersTest {
     @Test
     void aTrialNeedsNoLeader() {
         // given a trial that a follower conducts, in which another follower uses the value first
-        ConductedTrial conducted = conduct(conductor);
+        CoordinatedTrial coordinated = conduct(conductor);
         cluster.await(this::isTried);
         assertThat(apps).filteredOn(it -> it.tries).extracting(it -> it.node).doesNotContain(leader);
 
         // when the leader stops, then the others finish the trial
         cluster.stop(leader);
-        Verdict verdict = cluster.get(conducted.verdict());
+        Verdict verdict = cluster.get(coordinated.verdict());
         assertThat(verdict.reason()).as("%s", verdict).isEqualTo(Reason.AGREED);
     }
 
@@ -114,12 +114,12 @@ class TrialsOfMembersTest {
         cluster.await(() -> !isTried());
     }
 
-    private ConductedTrial conduct(NodeId through) {
+    private CoordinatedTrial conduct(NodeId through) {
         RaftNode node = cluster.node(through);
         Bytes values = Bytes.wrap(CommandCodec.encode(VirtualCluster.write("greeting", "new", null)));
-        Frame.About about = new Frame.About(List.of("greeting"), "ann", through.toString(), 10_000, 0, "");
+        FeedFrame.About about = new FeedFrame.About(List.of("greeting"), "ann", through.toString(), 10_000, 0, "");
         return node.conduct(
-                new ConductedTrial.Values(about, node.state().revision(), values, List.of(), false, () -> false, progress -> {
+                new CoordinatedTrial.Values(about, node.state().revision(), values, List.of(), false, () -> false, progress -> {
                 }));
     }
 
@@ -147,7 +147,7 @@ class TrialsOfMembersTest {
         }
 
         @Override
-        public void tries(Frame.@Nullable Try values) {
+        public void tries(FeedFrame.@Nullable Try values) {
             tries = values != null;
             sinceMillis = tries ? cluster.time().nowMillis() : sinceMillis;
         }

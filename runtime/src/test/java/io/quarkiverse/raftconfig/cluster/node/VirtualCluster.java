@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -42,7 +42,7 @@ public final class VirtualCluster {
             10_000, 600_000);
 
     private final VirtualTime time = new VirtualTime();
-    private final WorkTimes times = new WorkTimes();
+    private final WorkTimeMetrics times = new WorkTimeMetrics();
     private final SplittableRandom random;
     private final InMemoryNetwork network;
     private final Map<NodeId, Replica> replicas = new TreeMap<>();
@@ -107,7 +107,7 @@ public final class VirtualCluster {
     }
 
     /** Of all nodes. */
-    public WorkTimes times() {
+    public WorkTimeMetrics times() {
         return times;
     }
 
@@ -169,7 +169,7 @@ public final class VirtualCluster {
                 SETTINGS.idempotencyAgeMillis()));
         loop.ofAnotherBuild(ofAnotherBuild.contains(id));
         AnotherBuild.runs(ofAnotherBuild.contains(id), () -> replica.life = new Life(loop, lanes, store,
-                RaftNode.start(nodeSettings, new RaftNode.Ports(loop, lanes.lanes(), store, network.transport(loop), times),
+                RaftNode.start(nodeSettings, new RaftNode.Ports(loop, lanes.executors(), store, network.transport(loop), times),
                         random.split())));
         return node(id);
     }

@@ -5,7 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-import io.quarkiverse.raftconfig.cluster.ports.Lanes;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 
 /** The lanes of one node on virtual time. Each runs one task at a time, and every task takes a while. */
@@ -66,8 +66,8 @@ final class VirtualLanes {
         return closed;
     }
 
-    Lanes lanes() {
-        return new Lanes(store, files, notifier, () -> closed = true);
+    NodeExecutors executors() {
+        return new NodeExecutors(store, files, notifier, () -> closed = true);
     }
 
     private final class Lane implements Executor {

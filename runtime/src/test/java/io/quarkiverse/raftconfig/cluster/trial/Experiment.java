@@ -13,8 +13,8 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.trial.Conductor.Reason;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
@@ -36,7 +36,7 @@ final class Experiment {
     private final long trial;
     private final Instance node;
     private final int process;
-    private final Conductor conductor;
+    private final TrialCoordinator coordinator;
     private final Expectation unchanged;
     /** Without customers, an instance does not notice how bad a value is. */
     final boolean isIdle;
@@ -69,8 +69,8 @@ final class Experiment {
         this.before = node.state().find(World.NAME);
         this.unchanged = before == null ? Expectation.absent() : Expectation.revision(before.revision());
         this.beganAtMillis = world.now();
-        this.conductor = new Conductor(world.now(), trial, revision, Bytes.wrap(new byte[] { 1 }), List.of(),
-                new Frame.About(List.of(World.NAME), "ann", node.name,
+        this.coordinator = new TrialCoordinator(world.now(), trial, revision, Bytes.wrap(new byte[] { 1 }), List.of(),
+                new FeedFrame.About(List.of(World.NAME), "ann", node.name,
                         WriteOptions.TRIAL_MIN.toMillis() + world.random.nextInt(10_000), 0, ""),
                 false, TimeLimits.PRODUCTION);
         world.experiments.add(this);
@@ -90,8 +90,8 @@ final class Experiment {
         if (isOver()) {
             return;
         }
-        Frame.Try next = conductor.next(world.now(), node.participant.tally(world.now(), trial));
-        Conductor.Verdict verdict = conductor.verdict();
+        FeedFrame.Try next = coordinator.next(world.now(), node.participant.tally(world.now(), trial));
+        TrialCoordinator.Verdict verdict = coordinator.verdict();
         if (TrialOverlay.isOvertaken(List.of(World.NAME), revision, node.state().visible()) && !isWriting) {
             end("overtaken", 0);
         } else if (verdict != null && verdict.reason() != Reason.AGREED) {
@@ -105,7 +105,7 @@ final class Experiment {
                 // The leader may be another one by then.
                 node.run(world.random.nextInt(10) == 0 ? 3_000 : 5, this::write);
             }
-            node.run(Conductor.BEAT_MILLIS, this::beat);
+            node.run(TrialCoordinator.BEAT_MILLIS, this::beat);
         }
     }
 
@@ -122,7 +122,7 @@ final class Experiment {
                 throw world.violation("A trial writes at most once");
             } else if (isIdle) {
                 throw world.violation("A trial writes only values with which the applications have worked");
-            } else if (conductor.verdict() == null || harmed.size() * 20 > users.size()) {
+            } else if (coordinator.verdict() == null || harmed.size() * 20 > users.size()) {
                 throw world.violation("A trial writes only what all have agreed to", nature, harmed);
             } else if (users.size() * 2L < world.instances.stream().filter(this::couldTry).count()) {
                 throw world.violation("A trial writes only what all have tried", users.keySet());
@@ -142,14 +142,14 @@ final class Experiment {
     private void end(String how, long written) {
         world.count(how);
         endedAtMillis = world.now();
-        node.onTry(conductor.over(written, how), true);
+        node.onTry(coordinator.over(written, how), true);
     }
 
     /** A process begins to use the value. */
     void isUsedBy(Instance instance) {
         users.put(nameOf(instance), world.now());
         firstUsedAtMillis = Math.min(firstUsedAtMillis, world.now());
-        if (!isOver() && conductor.step() == Frame.Step.ONE && !first.add(instance.build)) {
+        if (!isOver() && coordinator.step() == FeedFrame.Step.ONE && !first.add(instance.build)) {
             throw world.violation("At first, one instance of each build tries the value", instance.name);
         }
         if (nature == Nature.CRASHES && isConcerned(instance)) {

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.properties.state.ClearStates;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StateDecryptor;
 import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
 
 /** One process after another, each with a node and an application. */
@@ -40,9 +40,9 @@ final class Instance {
     long pausedUntilMillis;
     private int applied;
     private long lastArrivalMillis;
-    Participant participant;
+    TrialParticipant participant;
     private TrialOverlay view;
-    private ClearStates clear;
+    private StateDecryptor decryptor;
     @Nullable
     Experiment tries;
 
@@ -51,9 +51,9 @@ final class Instance {
         this.name = name;
         this.build = build;
         this.source = source;
-        this.participant = new Participant(new LocalInstance(name, build, 0), names -> true, TimeLimits.PRODUCTION);
+        this.participant = new TrialParticipant(new LocalInstance(name, build, 0), names -> true, TimeLimits.PRODUCTION);
         this.view = new TrialOverlay();
-        this.clear = new ClearStates(encrypted -> null);
+        this.decryptor = new StateDecryptor(encrypted -> null);
     }
 
     void start() {
@@ -61,10 +61,10 @@ final class Instance {
         process++;
         startedAtMillis = world.now();
         pausedUntilMillis = 0;
-        participant = new Participant(new LocalInstance(name, build, world.random.nextLong()), names -> true,
+        participant = new TrialParticipant(new LocalInstance(name, build, world.random.nextLong()), names -> true,
                 TimeLimits.PRODUCTION);
         view = new TrialOverlay();
-        clear = new ClearStates(encrypted -> null);
+        decryptor = new StateDecryptor(encrypted -> null);
         tries = null;
         applied = world.states.size() - 1;
         connect();
@@ -165,13 +165,13 @@ final class Instance {
     }
 
     /** A sign from above, or from the conductor on this node. */
-    Frame.Tried onTry(Frame.Try frame, boolean isConductor) {
+    FeedFrame.Tried onTry(FeedFrame.Try frame, boolean isConductor) {
         SortedMap<Long, Instance> below = below(isConductor);
-        Participant.Reaction reaction = participant.onTry(world.now(), frame, new ArrayList<>(below.keySet()));
-        if (frame.step() == Frame.Step.CALL) {
+        TrialParticipant.Reaction reaction = participant.onTry(world.now(), frame, new ArrayList<>(below.keySet()));
+        if (frame.step() == FeedFrame.Step.CALL) {
             sampleHealth();
         }
-        if (frame.step() != Frame.Step.OVER || frame.revision() == 0) {
+        if (frame.step() != FeedFrame.Step.OVER || frame.revision() == 0) {
             follow();
         }
         reaction.send().forEach((link, sent) -> Objects.requireNonNull(below.get(link))
@@ -179,7 +179,7 @@ final class Instance {
         return reaction.answer();
     }
 
-    private void receive(Frame.Try frame, Consumer<Frame.Tried> answer) {
+    private void receive(FeedFrame.Try frame, Consumer<FeedFrame.Tried> answer) {
         // Only requests between members can overtake each other.
         long at = world.now() + delayMillis();
         lastArrivalMillis = source == null ? at : Math.max(at, lastArrivalMillis);
@@ -188,21 +188,21 @@ final class Instance {
 
     /** Lets the application use what it has to try now. */
     private void follow() {
-        Frame.Try now = participant.tries();
+        FeedFrame.Try now = participant.tries();
         if (now == null) {
             tries = null;
-            view.end(clear.of(state()));
+            view.end(decryptor.of(state()));
         } else if (tries == null) {
             Experiment experiment = world.experiments.get((int) now.trial());
             tries = experiment;
-            view.begin(List.of(experiment.change), now.revision(), clear.of(state()));
+            view.begin(List.of(experiment.change), now.revision(), decryptor.of(state()));
             experiment.isUsedBy(this);
         }
     }
 
     private void check() {
         PublishedState stored = state();
-        Property shown = view.of(clear.of(stored)).find(World.NAME);
+        Property shown = view.of(decryptor.of(stored)).find(World.NAME);
         String value = shown == null ? null : shown.value();
         if (Objects.equals(value, World.valueIn(stored))) {
             return;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
-import io.quarkiverse.raftconfig.cluster.wire.tls.Tls;
+import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.smallrye.mutiny.unchecked.Unchecked;
 
@@ -199,7 +199,7 @@ class FeedTransportTest {
         for (int i = 0; i < 40; i++) {
             byte[] garbage = new byte[1 + random.nextInt(4000)];
             random.nextBytes(garbage);
-            garbage[0] = i % 4 == 0 ? Tls.FIRST_BYTE : garbage[0];
+            garbage[0] = i % 4 == 0 ? TlsContexts.FIRST_BYTE : garbage[0];
             try (Socket socket = i % 2 == 0 ? new Socket(InetAddress.getLoopbackAddress(), source.port()) : greeted(plain)) {
                 socket.getOutputStream().write(garbage);
             } catch (IOException e) {

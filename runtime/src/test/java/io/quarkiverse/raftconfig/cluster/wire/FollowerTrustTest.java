@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport.UnreachableException;
-import io.quarkiverse.raftconfig.cluster.wire.tls.FollowToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
+import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -78,7 +78,7 @@ class FollowerTrustTest {
         try (Logged logged = Logged.forOperators();
                 TransportNode member = new TransportNode("a", 1, null, TransportNode.settings(), TransportNode.tls("a", NEW));
                 TransportNode holder = new TransportNode("b", 1, null, TransportNode.settings(),
-                        new PeerSecurity(SecretCredentials.of(FollowToken.of(NEW), new NodeId("b")), false))) {
+                        new PeerSecurity(SecretCredentials.of(SharedFollowerToken.of(NEW), new NodeId("b")), false))) {
             member.open();
             holder.open();
 
@@ -228,37 +228,37 @@ class FollowerTrustTest {
     /** Part of the format: tokens must work with later versions. This one was computed by another library. */
     @Test
     void theSameSecretMakesTheSameTokenForEver() {
-        assertThat(FollowToken.of("one secret of at least 32 characters").text()).isEqualTo("raftfollow_"
+        assertThat(SharedFollowerToken.of("one secret of at least 32 characters").text()).isEqualTo("raftfollow_"
                 + "IbN2jilixs2-gwvXK1aSkSuPBgF8HJyhNeC-7J3YCQ0wWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAAQRh7lk1mfQtDM7AVUaKI7I9Wc6"
                 + "Cb4Si-wkAYWnrp15qGj1ZDjjQmm3THk5AdzzHD_-LiEBdL7yt-Pso9f8KSXuB-1M2w");
     }
 
     @Test
     void aTokenHidesTheSecretAndItself() {
-        FollowToken token = FollowToken.of(NEW);
+        SharedFollowerToken token = SharedFollowerToken.of(NEW);
         assertThat(token.text()).startsWith("raftfollow_").doesNotContain(NEW);
-        assertThat(token.toString()).isEqualTo("FollowToken");
-        assertThat(FollowToken.parse(" " + token.text() + "\n").text()).isEqualTo(token.text());
+        assertThat(token.toString()).isEqualTo("SharedFollowerToken");
+        assertThat(SharedFollowerToken.parse(" " + token.text() + "\n").text()).isEqualTo(token.text());
     }
 
     @ParameterizedTest
     @ValueSource(ints = { 12, 40, 100, 169, 180 })
     void aTokenThatWasCutOffIsNotAccepted(int length) {
-        String text = FollowToken.of(NEW).text();
+        String text = SharedFollowerToken.of(NEW).text();
         String cut = text.substring(0, Math.min(length, text.length() - 1));
 
-        assertThatThrownBy(() -> FollowToken.parse(cut)).hasMessageContaining("cut off when it was copied")
+        assertThatThrownBy(() -> SharedFollowerToken.parse(cut)).hasMessageContaining("cut off when it was copied")
                 .hasMessageNotContaining(cut).hasNoCause();
     }
 
     @Test
     void aTokenWithAnotherCharacterIsNotAccepted() {
-        String text = FollowToken.of(NEW).text();
+        String text = SharedFollowerToken.of(NEW).text();
         char other = text.charAt(50) == 'A' ? 'B' : 'A';
 
-        assertThatThrownBy(() -> FollowToken.parse(text.substring(0, 50) + other + text.substring(51)))
+        assertThatThrownBy(() -> SharedFollowerToken.parse(text.substring(0, 50) + other + text.substring(51)))
                 .hasMessageContaining("was changed");
-        assertThatThrownBy(() -> FollowToken.parse(NEW)).hasMessage("does not begin with raftapp_ or raftfollow_");
+        assertThatThrownBy(() -> SharedFollowerToken.parse(NEW)).hasMessage("does not begin with raftapp_ or raftfollow_");
     }
 
     private static FeedNode.End accepted(FeedNode source) {
@@ -271,7 +271,7 @@ class FollowerTrustTest {
     }
 
     private FeedNode withToken(String id, String secret) {
-        FollowToken token = FollowToken.parse(FollowToken.of(secret).text());
+        SharedFollowerToken token = SharedFollowerToken.parse(SharedFollowerToken.of(secret).text());
         return node(id, new PeerSecurity(SecretCredentials.of(token, new NodeId(id)), false));
     }
 

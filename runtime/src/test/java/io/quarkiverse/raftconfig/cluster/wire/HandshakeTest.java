@@ -243,7 +243,7 @@ class HandshakeTest {
     void refusesANodeWithItsOwnName() {
         TransportNode a = node("a", 1, null);
         ReplicaId imposter = new ReplicaId(a.replica.node(), new StorageId(9, 9));
-        assertThat(dial(a, new Hello(1, 1, null, imposter, a.replica.node(), 8, 5, 0, 2, List.of())))
+        assertThat(dial(a, new HandshakeHello(1, 1, null, imposter, a.replica.node(), 8, 5, 0, 2, List.of())))
                 .isEqualTo("DUPLICATE_NODE_ID");
     }
 
@@ -251,10 +251,12 @@ class HandshakeTest {
     void speaksTheVersionThatBothSpeak() {
         TransportNode a = node("a", 1, null);
         ReplicaId b = new ReplicaId(new NodeId("b"), new StorageId(9, 9));
-        assertThat(dial(a, new Hello(2, 3, null, b, a.replica.node(), 8, 5, 0, 2, List.of()))).isEqualTo("PROTOCOL_VERSION");
-        assertThat(dial(a, new Hello(0, 0, null, b, a.replica.node(), 8, 6, 0, 2, List.of()))).isEqualTo("PROTOCOL_VERSION");
+        assertThat(dial(a, new HandshakeHello(2, 3, null, b, a.replica.node(), 8, 5, 0, 2, List.of())))
+                .isEqualTo("PROTOCOL_VERSION");
+        assertThat(dial(a, new HandshakeHello(0, 0, null, b, a.replica.node(), 8, 6, 0, 2, List.of())))
+                .isEqualTo("PROTOCOL_VERSION");
         assertThat(a.connected).isEmpty();
-        assertThat(dial(a, new Hello(1, 9, null, b, a.replica.node(), 8, 7, 0, 2, List.of())))
+        assertThat(dial(a, new HandshakeHello(1, 9, null, b, a.replica.node(), 8, 7, 0, 2, List.of())))
                 .isEqualTo("welcome");
     }
 
@@ -269,8 +271,9 @@ class HandshakeTest {
         });
 
         // when that one dials, then it is refused, and one that reads level 2 is not
-        assertThat(dial(a, new Hello(1, 1, null, b, a.replica.node(), 8, 5, 0, 1, List.of()))).isEqualTo("FEATURE_LEVEL");
-        assertThat(dial(a, new Hello(1, 1, null, b, a.replica.node(), 8, 6, 0, 2, List.of())))
+        assertThat(dial(a, new HandshakeHello(1, 1, null, b, a.replica.node(), 8, 5, 0, 1, List.of())))
+                .isEqualTo("FEATURE_LEVEL");
+        assertThat(dial(a, new HandshakeHello(1, 1, null, b, a.replica.node(), 8, 6, 0, 2, List.of())))
                 .isEqualTo("welcome");
     }
 
@@ -306,12 +309,14 @@ class HandshakeTest {
 
         // when the peer dials and does not say that it has lost that one, then the one there stays
         assertThat(dial(a,
-                new Hello(1, 1, null, b.replica, a.replica.node(), b.transport.session().self.process, 5, 0, 2, List.of())))
+                new HandshakeHello(1, 1, null, b.replica, a.replica.node(), b.transport.transportContext().self.process, 5, 0,
+                        2, List.of())))
                 .isEqualTo("ALREADY_CONNECTED");
 
         // and when it says that it has lost that one, then it is accepted
         assertThat(dial(a,
-                new Hello(1, 1, null, b.replica, a.replica.node(), b.transport.session().self.process, 6, lost, 2, List.of())))
+                new HandshakeHello(1, 1, null, b.replica, a.replica.node(), b.transport.transportContext().self.process, 6,
+                        lost, 2, List.of())))
                 .isEqualTo("welcome");
     }
 
@@ -322,18 +327,18 @@ class HandshakeTest {
     }
 
     /** What comes of dialling {@code node} with these very words. */
-    private String dial(TransportNode node, Hello hello) {
+    private String dial(TransportNode node, HandshakeHello hello) {
         CompletableFuture<String> outcome = new CompletableFuture<>();
         TransportNode dialler = new TransportNode("zz-dialler").start(new TreeMap<>());
         nodes.add(dialler);
-        dialler.loop.execute(() -> new Dial(dialler.transport.session(), new Dial.Outcome() {
+        dialler.loop.execute(() -> new PeerDial(dialler.transport.transportContext(), new PeerDial.Outcome() {
             @Override
             public void established(PeerConnection connection) {
                 outcome.complete("welcome");
             }
 
             @Override
-            public void refused(Refusal refusal) {
+            public void refused(HandshakeRefusal refusal) {
                 outcome.complete(refusal.name());
             }
 

@@ -117,7 +117,7 @@ class PeerTransportTest {
         b.connectTo(a);
         awaitConnected(a, b);
         b.answers = (from, request) -> CompletableFuture
-                .completedFuture(new PeerResponse.ProposalApplied(1, Bytes.wrap(new byte[Frames.MESSAGE_BYTES_MAX])));
+                .completedFuture(new PeerResponse.ProposalApplied(1, Bytes.wrap(new byte[FrameFormat.MESSAGE_BYTES_MAX])));
 
         // when it gets a request, then the sender does not wait for the timeout
         assertThat(a.request(b, new PeerRequest.ReadIndex(60_000), 60_000).get(60, TimeUnit.SECONDS))

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.cluster.ports.Degradation;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
 import io.quarkiverse.raftconfig.it.Ports;
@@ -63,7 +63,7 @@ class TransportNode implements PeerTransport.Listener, AutoCloseable {
     TransportNode(String id, long storage, @Nullable ClusterId cluster, WireSettings settings, PeerSecurity security) {
         this.replica = new ReplicaId(new NodeId(id), new StorageId(7, storage));
         this.cluster = cluster;
-        this.transport = new HttpPeerTransport(loop, settings, security, new PeerKeys(List.of()), new WorkTimes());
+        this.transport = new HttpPeerTransport(loop, settings, security, new PeerKeys(List.of()), new WorkTimeMetrics());
     }
 
     /** Reserves a port, so no other test gets it after the node closes it. */

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 
 class VertxLoopTest {
     private final VertxLoop loop = new VertxLoop();
@@ -69,7 +69,7 @@ class VertxLoopTest {
         CompletableFuture<Void> cancelled = new CompletableFuture<>();
         // The loop waits, so that the task can't run before it is cancelled.
         loop.execute(cancelled::join);
-        Loop.Timer one = loop.schedule(20, () -> ran.add("one"));
+        NodeEventLoop.Timer one = loop.schedule(20, () -> ran.add("one"));
         one.cancel();
         cancelled.complete(null);
         loop.execute(() -> loop.schedule(20, () -> ran.add("two")).cancel());

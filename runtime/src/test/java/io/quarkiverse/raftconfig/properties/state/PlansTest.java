@@ -207,7 +207,7 @@ class PlansTest {
         assertThat(NextPlanStep.afterStop(state.published(), clocks(stopped), state.published().revision())).isNull();
 
         // then the history shows that as the leader's work
-        VisibleState history = state.published().visible();
+        ClientVisibleState history = state.published().visible();
         assertThat(history.isByLeader(history.revision())).isTrue();
         assertThat(history.isByLeader(history.revision() - 1)).isFalse();
 

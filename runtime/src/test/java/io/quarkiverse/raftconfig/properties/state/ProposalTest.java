@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Proposal.Options;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -44,7 +44,7 @@ class ProposalTest {
         assertThat(proposal.stored()).hasSize(3).allSatisfy(name -> {
             assertThat(PropertyName.problem(name)).isNull();
             assertThat(Proposal.isStored(name)).isTrue();
-            assertThat(Name.of(name).bare()).isIn("shop.fee", "x", "y");
+            assertThat(ParsedName.of(name).bare()).isIn("shop.fee", "x", "y");
         });
 
         // when it ends, then nothing is left

@@ -124,20 +124,21 @@ class ReplicasTest {
             } else {
                 StampedCommand command = random.nextInt(15) == 0 ? rollback(random, clock, i) : transaction(random, clock);
                 boolean inSession = command.idempotencyKey() == null && random.nextBoolean();
-                log.add(CommandCodec.encode(inSession ? inSession(random, i, command) : command));
+                log.add(CommandCodec.encode(inSession ? sessionCommand(random, i, command) : command));
             }
         }
         return log;
     }
 
-    private static InSession inSession(SplittableRandom random, int entries, StampedCommand command) {
-        return new InSession(random.nextInt(7), entries / 10 + random.nextInt(3), Math.max(0, entries - random.nextInt(60)),
+    private static SessionCommand sessionCommand(SplittableRandom random, int entries, StampedCommand command) {
+        return new SessionCommand(random.nextInt(7), entries / 10 + random.nextInt(3),
+                Math.max(0, entries - random.nextInt(60)),
                 command);
     }
 
     private static Command withoutSession(byte[] bytes) {
         Command command = CommandCodec.decode(bytes);
-        return command instanceof InSession inSession ? inSession.write() : command;
+        return command instanceof SessionCommand sessionCommand ? sessionCommand.write() : command;
     }
 
     private static Rollback rollback(SplittableRandom random, long clock, int entries) {

@@ -28,9 +28,9 @@ class SessionTest {
     @Test
     void aCopyIsAnsweredAsTheFirstAndChangesNothing() {
         // given a write that was made, and a later one of somebody else
-        var write = new InSession(ANN, 1, 0, transaction(put("a", "1"), remove("b")));
+        var write = new SessionCommand(ANN, 1, 0, transaction(put("a", "1"), remove("b")));
         var first = (Outcome.Applied) apply(write);
-        apply(new InSession(BOB, 1, 0, transaction(put("a", "2"))));
+        apply(new SessionCommand(BOB, 1, 0, transaction(put("a", "2"))));
 
         // when a copy arrives
         now += 10_000;
@@ -43,41 +43,41 @@ class SessionTest {
 
     @Test
     void aCopyOfARefusedWriteIsRefusedThoughItCouldBeMadeByNow() {
-        var write = new InSession(ANN, 1, 0, transaction(new Change("a", "1", Expectation.present())));
+        var write = new SessionCommand(ANN, 1, 0, transaction(new Change("a", "1", Expectation.present())));
         assertThat(apply(write)).isEqualTo(new Outcome.Mismatch("a", 0));
-        apply(new InSession(BOB, 1, 0, transaction(put("a", "0"))));
+        apply(new SessionCommand(BOB, 1, 0, transaction(put("a", "0"))));
         assertThat(apply(write)).isEqualTo(new Outcome.Mismatch("a", 0));
         assertThat(value("a")).isEqualTo("0");
     }
 
     @Test
     void aRollbackIsMadeOnceToo() {
-        apply(new InSession(ANN, 1, 0, transaction(put("a", "1"))));
-        var back = new InSession(ANN, 2, 0, new Rollback("ann", null, null, 0, ""));
+        apply(new SessionCommand(ANN, 1, 0, transaction(put("a", "1"))));
+        var back = new SessionCommand(ANN, 2, 0, new Rollback("ann", null, null, 0, ""));
         assertThat(apply(back)).isEqualTo(new Outcome.RolledBack(2, true, false));
-        apply(new InSession(BOB, 1, 0, transaction(put("a", "2"))));
+        apply(new SessionCommand(BOB, 1, 0, transaction(put("a", "2"))));
         assertThat(apply(back)).isEqualTo(new Outcome.RolledBack(2, true, true));
         assertThat(value("a")).isEqualTo("2");
     }
 
     @Test
     void aCopyThatComesAfterTheNextWriteOfItsSessionIsTooLate() {
-        var first = new InSession(ANN, 1, 0, transaction(put("a", "1")));
+        var first = new SessionCommand(ANN, 1, 0, transaction(put("a", "1")));
         apply(first);
-        apply(new InSession(ANN, 2, 1, transaction(put("a", "2"))));
+        apply(new SessionCommand(ANN, 2, 1, transaction(put("a", "2"))));
         assertThat(apply(first)).isEqualTo(new Outcome.Forgotten());
         assertThat(value("a")).isEqualTo("2");
 
         // and also if it is the first to arrive
-        apply(new InSession(ANN, 4, 1, transaction(put("a", "4"))));
-        assertThat(apply(new InSession(ANN, 3, 1, transaction(put("a", "3"))))).isEqualTo(new Outcome.Forgotten());
+        apply(new SessionCommand(ANN, 4, 1, transaction(put("a", "4"))));
+        assertThat(apply(new SessionCommand(ANN, 3, 1, transaction(put("a", "3"))))).isEqualTo(new Outcome.Forgotten());
         assertThat(value("a")).isEqualTo("4");
     }
 
     @Test
     void aCopyThatComesAfterItsSessionWasForgottenIsNotMadeAgain() {
         // given a write whose session was idle until it was forgotten, with the next write of anybody
-        var write = new InSession(ANN, 1, 0, transaction(put("a", "1")));
+        var write = new SessionCommand(ANN, 1, 0, transaction(put("a", "1")));
         apply(write);
         now += AGE_MILLIS;
         apply(transaction(put("a", "2")));
@@ -87,13 +87,13 @@ class SessionTest {
         assertThat(value("a")).isEqualTo("2");
 
         // and the session goes on with a write that began when it was forgotten already
-        assertThat(apply(new InSession(ANN, 2, 1, transaction(put("a", "3"))))).isInstanceOf(Outcome.Applied.class);
+        assertThat(apply(new SessionCommand(ANN, 2, 1, transaction(put("a", "3"))))).isInstanceOf(Outcome.Applied.class);
         assertThat(value("a")).isEqualTo("3");
     }
 
     @Test
     void aSessionIsRememberedUntilTheLastMillisecond() {
-        var write = new InSession(ANN, 1, 0, transaction(put("a", "1")));
+        var write = new SessionCommand(ANN, 1, 0, transaction(put("a", "1")));
         apply(write);
         now += AGE_MILLIS - 1;
         apply(transaction(put("a", "2")));
@@ -104,38 +104,38 @@ class SessionTest {
     void ofTooManySessionsTheOneThatIsIdleForLongestIsForgotten() {
         // given as many sessions as are remembered, the first of which was used again
         for (int session = 1; session <= SESSIONS_MAX; session++) {
-            apply(new InSession(session, 1, 0, transaction(put("a" + session, "1"))));
+            apply(new SessionCommand(session, 1, 0, transaction(put("a" + session, "1"))));
         }
-        apply(new InSession(1, 2, SESSIONS_MAX, transaction(put("a1", "2"))));
+        apply(new SessionCommand(1, 2, SESSIONS_MAX, transaction(put("a1", "2"))));
 
         // when there is one more
         long before = nextIndex - 1;
-        assertThat(apply(new InSession(9, 1, before, transaction(put("b", "1"))))).isInstanceOf(Outcome.Applied.class);
+        assertThat(apply(new SessionCommand(9, 1, before, transaction(put("b", "1"))))).isInstanceOf(Outcome.Applied.class);
 
         // then the second is forgotten, and no other
-        assertThat(apply(new InSession(2, 1, 0, transaction(put("a2", "1"))))).isEqualTo(new Outcome.Forgotten());
-        assertThat(apply(new InSession(3, 1, 0, transaction(put("a3", "1"))))).isInstanceOf(Outcome.Applied.class);
-        assertThat(apply(new InSession(1, 2, 0, transaction(put("a1", "2"))))).isInstanceOf(Outcome.Applied.class);
+        assertThat(apply(new SessionCommand(2, 1, 0, transaction(put("a2", "1"))))).isEqualTo(new Outcome.Forgotten());
+        assertThat(apply(new SessionCommand(3, 1, 0, transaction(put("a3", "1"))))).isInstanceOf(Outcome.Applied.class);
+        assertThat(apply(new SessionCommand(1, 2, 0, transaction(put("a1", "2"))))).isInstanceOf(Outcome.Applied.class);
         assertThat(state.published().revision()).isEqualTo(SESSIONS_MAX + 2);
     }
 
     @Test
     void whoIsKnownToRepeatIsLetInByAFullStore() {
-        var write = new InSession(ANN, 2, 0, transaction(put("a", "1")));
+        var write = new SessionCommand(ANN, 2, 0, transaction(put("a", "1")));
         assertThat(state.published().remembers(write)).isFalse();
         apply(write);
         assertThat(state.published().remembers(write)).isTrue();
-        assertThat(state.published().remembers(new InSession(ANN, 1, 0, write.write()))).isTrue();
-        assertThat(state.published().remembers(new InSession(ANN, 3, 0, write.write()))).isFalse();
+        assertThat(state.published().remembers(new SessionCommand(ANN, 1, 0, write.write()))).isTrue();
+        assertThat(state.published().remembers(new SessionCommand(ANN, 3, 0, write.write()))).isFalse();
     }
 
     @Test
     void aReplicaThatStartsFromASnapshotRemembers() throws IOException {
         // given a session that is known and one that is forgotten
-        var forgotten = new InSession(ANN, 1, 0, transaction(put("a", "1")));
+        var forgotten = new SessionCommand(ANN, 1, 0, transaction(put("a", "1")));
         apply(forgotten);
         now += AGE_MILLIS;
-        var known = new InSession(BOB, 7, 1, transaction(put("b", "1")));
+        var known = new SessionCommand(BOB, 7, 1, transaction(put("b", "1")));
         var first = (Outcome.Applied) apply(known);
 
         // when the state is written and read
@@ -150,11 +150,11 @@ class SessionTest {
     @Test
     void aRestoreLeavesTheSessionsAsTheyAre() {
         // given a backup of a cluster with a session, and a fresh one with a session that has written nothing
-        apply(new InSession(ANN, 1, 0, transaction(put("a", "1"))));
+        apply(new SessionCommand(ANN, 1, 0, transaction(put("a", "1"))));
         Backup backup = Backup.of(state.published(), "c", "n", 0);
         state = new ConfigState();
         nextIndex = 1;
-        var refused = new InSession(BOB, 1, 0, transaction(new Change("a", "2", Expectation.present())));
+        var refused = new SessionCommand(BOB, 1, 0, transaction(new Change("a", "2", Expectation.present())));
         apply(refused);
 
         // when the backup is restored
@@ -166,19 +166,19 @@ class SessionTest {
 
         // then the session of this cluster is known, and that of the other is not
         assertThat(apply(refused)).isEqualTo(new Outcome.Mismatch("a", 0));
-        assertThat(apply(new InSession(ANN, 1, 0, transaction(put("a", "3"))))).isEqualTo(new Outcome.Applied(2, true,
+        assertThat(apply(new SessionCommand(ANN, 1, 0, transaction(put("a", "3"))))).isEqualTo(new Outcome.Applied(2, true,
                 List.of(new Outcome.Result("a", state.published().find("a"), true)), false));
     }
 
     /** No client does that; if one did, every replica would read it again at each start. */
     @Test
     void aNumberThatIsUsedForSomethingElseStopsNobody() {
-        apply(new InSession(ANN, 1, 0, transaction(put("a", "1"))));
-        apply(new InSession(BOB, 1, 0, transaction(put("b", "1"), new Change("c", "1", Expectation.present()))));
-        apply(new InSession(3, 1, 0, new Rollback("ann", null, null, 0, "")));
+        apply(new SessionCommand(ANN, 1, 0, transaction(put("a", "1"))));
+        apply(new SessionCommand(BOB, 1, 0, transaction(put("b", "1"), new Change("c", "1", Expectation.present()))));
+        apply(new SessionCommand(3, 1, 0, new Rollback("ann", null, null, 0, "")));
         for (long session = 1; session <= 3; session++) {
             for (StampedCommand other : List.of(transaction(), new Rollback("ann", null, null, 0, ""))) {
-                Outcome outcome = apply(new InSession(session, 1, 0, other));
+                Outcome outcome = apply(new SessionCommand(session, 1, 0, other));
                 boolean isItsOwn = session == 3 && other instanceof Rollback;
                 assertThat(outcome).isEqualTo(isItsOwn ? new Outcome.RolledBack(2, true, true) : new Outcome.Forgotten());
             }
@@ -188,9 +188,9 @@ class SessionTest {
     @Test
     void aWriteHasASessionOrAKeyAndNotBoth() {
         var keyed = new Transaction("ann", null, "key", List.of(put("a", "1")));
-        assertThatThrownBy(() -> new InSession(ANN, 1, 0, keyed)).isInstanceOf(IllegalArgumentException.class);
-        var inSession = new InSession(ANN, 1, 0, transaction(put("a", "1")));
-        assertThatThrownBy(() -> new InSession(ANN, 1, 0, inSession)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new SessionCommand(ANN, 1, 0, keyed)).isInstanceOf(IllegalArgumentException.class);
+        var sessionCommand = new SessionCommand(ANN, 1, 0, transaction(put("a", "1")));
+        assertThatThrownBy(() -> new SessionCommand(ANN, 1, 0, sessionCommand)).isInstanceOf(IllegalArgumentException.class);
     }
 
     private static Change put(String name, String value) {

@@ -118,7 +118,7 @@ class StateCodecTest {
     @Test
     void writesInSessionsAndWhatIsRememberedOfThemHaveTheseBytes() throws IOException {
         // given a write in a session
-        var write = new InSession(300, 7, 5, new Transaction(TRANSACTION.stamp(), "ann", null, null,
+        var write = new SessionCommand(300, 7, 5, new Transaction(TRANSACTION.stamp(), "ann", null, null,
                 List.of(new Change("x", "1", Expectation.present()))));
         byte[] bytes = CommandCodec.encode(write);
         assertThat(HexFormat.of().formatHex(bytes)).isEqualTo(IN_SESSION_HEX);
@@ -255,7 +255,8 @@ class StateCodecTest {
         ConfigState state = new ConfigState();
         state.apply(1, CommandCodec.encode(new Transaction("", null, "k", List.of(change)).stamped(stamp)));
         state.apply(2,
-                CommandCodec.encode(new InSession(7, 1, 1, new Transaction("", null, null, List.of(change))).stamped(stamp)));
+                CommandCodec
+                        .encode(new SessionCommand(7, 1, 1, new Transaction("", null, null, List.of(change))).stamped(stamp)));
         state.publish();
         return state;
     }
@@ -288,7 +289,7 @@ class StateCodecTest {
     void anImageAfterWhichNothingCanFollowIsRefused() throws IOException {
         PublishedState empty = new ConfigState().published();
         ByteArrayOutputStream image = new ByteArrayOutputStream();
-        ImageCodec.write(image,
+        StateImageCodec.write(image,
                 new PublishedState(0, 1, 0, PropertyTable.of(Long.MAX_VALUE, 0, TreePMap.empty()), empty.keys,
                         empty.sessions, empty.history(), FormerClusters.NONE),
                 null);

@@ -7,13 +7,13 @@ public final class States {
     private States() {
     }
 
-    public static SeenState seen(ConfigState state) {
+    public static StateWithTrial seen(ConfigState state) {
         return seenIn(state).get();
     }
 
     /** Returns the same object while the state is the same, as on a node. */
-    public static Supplier<SeenState> seenIn(ConfigState state) {
-        ClearStates states = new ClearStates(encrypted -> null);
-        return () -> states.of(state.published()).seen();
+    public static Supplier<StateWithTrial> seenIn(ConfigState state) {
+        StateDecryptor decryptor = new StateDecryptor(encrypted -> null);
+        return () -> decryptor.of(state.published()).seen();
     }
 }

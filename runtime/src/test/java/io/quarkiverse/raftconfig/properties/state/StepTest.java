@@ -22,7 +22,7 @@ class StepTest {
     private static final HistoryLimits FIVE_REVISIONS = new HistoryLimits(5, Long.MAX_VALUE, Long.MAX_VALUE);
 
     private final ConfigState source = new ConfigState();
-    private final StepWriter writer = new StepWriter();
+    private final DeltaEncoder encoder = new DeltaEncoder();
     private @Nullable PublishedState follower;
     private long index;
     private long millis = 2_000;
@@ -57,11 +57,11 @@ class StepTest {
         change(remove("b"), remove("gone"));
 
         // when it gets one step
-        assertThat(writer.begin(source.published())).isTrue();
+        assertThat(encoder.begin(source.published())).isTrue();
         PublishedState now = applied();
 
         // then it is current, and its history shows readers that they have missed something
-        assertThat(writer.begin(source.published())).isFalse();
+        assertThat(encoder.begin(source.published())).isFalse();
         assertSame(now, source.published());
         assertThat(now.history().reaches(before.revision())).isFalse();
         assertThat(now.history().newestRevision()).isEqualTo(now.revision());
@@ -75,7 +75,7 @@ class StepTest {
         PublishedState known = follow();
         change(put("b", "3"));
         PublishedState newest = source.published();
-        StepWriter other = new StepWriter();
+        DeltaEncoder other = new DeltaEncoder();
 
         // then the source recognizes the state by its hash, and no other
         assertThat(newest.had(2, known.propertiesHash())).isTrue();
@@ -94,21 +94,21 @@ class StepTest {
     void aStepIsCutIntoPartsOfAnySize() {
         // given a state with a large property
         change(put("large", "x".repeat(10_000)), put("small", "1"));
-        writer.begin(source.published());
+        encoder.begin(source.published());
 
         // when it is taken in small parts
-        StepReader reader = new StepReader();
+        DeltaDecoder decoder = new DeltaDecoder();
         int parts = 0;
-        while (writer.isInStep()) {
-            byte[] part = writer.next(700);
+        while (encoder.isInStep()) {
+            byte[] part = encoder.next(700);
             assertThat(part).hasSizeBetween(1, 700);
-            reader.add(part);
+            decoder.add(part);
             parts++;
         }
 
         // then together they are the state
         assertThat(parts).isGreaterThan(10);
-        assertSame(reader.apply(null), source.published());
+        assertSame(decoder.apply(null), source.published());
     }
 
     @Test
@@ -139,13 +139,13 @@ class StepTest {
         PublishedState old = follow();
 
         // when it gets a whole state
-        StepWriter other = new StepWriter();
+        DeltaEncoder other = new DeltaEncoder();
         other.begin(source.published());
-        StepReader reader = new StepReader();
-        reader.add(other.next(10_000));
+        DeltaDecoder decoder = new DeltaDecoder();
+        decoder.add(other.next(10_000));
 
         // then readers have to begin anew
-        assertThat(reader.apply(old).repairs()).isEqualTo(old.repairs() + 1);
+        assertThat(decoder.apply(old).repairs()).isEqualTo(old.repairs() + 1);
     }
 
     @Test
@@ -153,8 +153,8 @@ class StepTest {
         change(put("a", "1"));
         follow();
         change(put("b", "2"), remove("a"));
-        writer.begin(source.published());
-        assertThat(HexFormat.of().formatHex(writer.next(1_000))).isEqualTo("0102" // version, one revision
+        encoder.begin(source.published());
+        assertThat(HexFormat.of().formatHex(encoder.next(1_000))).isEqualTo("0102" // version, one revision
                 + "02" + "02" + "d00f" + "01" // revision, last applied, time, oldest revision
                 + "03616e6e" + "d00f" + "d00f" + "00" // by, the log's time, shown time, no comment
                 + "02" + "0162" + "010132" + "0161" + "00" // put b, remove a
@@ -167,17 +167,17 @@ class StepTest {
         change(put("a", "1"));
         change(put("b", "1"));
         List<byte[]> steps = new ArrayList<>();
-        writer.begin(source.published());
-        steps.add(writer.next(10_000));
+        encoder.begin(source.published());
+        steps.add(encoder.next(10_000));
         PublishedState before = source.published();
         change(put("b", "2"));
-        writer.begin(source.published());
-        steps.add(writer.next(10_000));
+        encoder.begin(source.published());
+        steps.add(encoder.next(10_000));
         for (int i = 0; i < 9; i++) {
             change(put("c", "" + i));
         }
-        writer.begin(source.published());
-        steps.add(writer.next(10_000));
+        encoder.begin(source.published());
+        steps.add(encoder.next(10_000));
 
         // when they are damaged, then either they are rejected, or they are another step, but nothing else happens
         Random random = new Random(1);
@@ -189,17 +189,17 @@ class StepTest {
         }
         assertThat(rejected).isGreaterThan(1_500);
         assertThatExceptionOfType(MalformedStateException.class).isThrownBy(() -> {
-            StepReader reader = new StepReader();
-            reader.add(steps.get(1));
-            reader.apply(null);
+            DeltaDecoder decoder = new DeltaDecoder();
+            decoder.add(steps.get(1));
+            decoder.apply(null);
         }).withMessage("a step to a later state, without an earlier one");
     }
 
     private static int isRejected(PublishedState before, byte[] bytes) {
-        StepReader reader = new StepReader();
-        reader.add(bytes);
+        DeltaDecoder decoder = new DeltaDecoder();
+        decoder.add(bytes);
         try {
-            reader.apply(before);
+            decoder.apply(before);
             return 0;
         } catch (MalformedStateException e) {
             return 1;
@@ -216,18 +216,18 @@ class StepTest {
 
     /** The follower takes all steps that there are. */
     private PublishedState follow() {
-        while (writer.begin(source.published())) {
+        while (encoder.begin(source.published())) {
             follower = applied();
         }
         return Objects.requireNonNull(follower);
     }
 
     private PublishedState applied() {
-        StepReader reader = new StepReader();
-        while (writer.isInStep()) {
-            reader.add(writer.next(1_000));
+        DeltaDecoder decoder = new DeltaDecoder();
+        while (encoder.isInStep()) {
+            decoder.add(encoder.next(1_000));
         }
-        return reader.apply(follower);
+        return decoder.apply(follower);
     }
 
     private static Change put(String name, String value) {

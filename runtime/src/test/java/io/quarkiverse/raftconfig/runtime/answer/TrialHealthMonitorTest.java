@@ -14,20 +14,20 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.Judge;
-import io.quarkiverse.raftconfig.cluster.trial.Judge.Phase;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 
 /** A sample reports that the application hangs only if its checks have not returned. */
 class TrialHealthMonitorTest {
     /** The monitor's thread waits until a test completes this. */
-    private final CompletableFuture<List<Judge>> judges = new CompletableFuture<>();
-    private final TrialHealthMonitor monitor = new TrialHealthMonitor(Thread::new, judges::join, new TimeLimits(20));
+    private final CompletableFuture<List<TrialHealthProbe>> probes = new CompletableFuture<>();
+    private final TrialHealthMonitor monitor = new TrialHealthMonitor(Thread::new, probes::join, new TimeLimits(20));
 
     @Test
     void aSampleCanBeginAsSoonAsThePreviousOneHasEnded() {
         CompletionStage<HealthSample> second = sample().thenCompose(first -> sample());
 
-        judges.complete(List.of());
+        probes.complete(List.of());
 
         assertThat(second).succeedsWithin(ONE_MINUTE).extracting(HealthSample::problem).isNull();
     }
@@ -36,7 +36,7 @@ class TrialHealthMonitorTest {
     void aSampleCanBeginAsSoonAsThePreviousOneHasFailed() {
         CompletionStage<HealthSample> second = sample().exceptionallyCompose(failure -> sample());
 
-        judges.completeExceptionally(new IllegalStateException("a check throws"));
+        probes.completeExceptionally(new IllegalStateException("a check throws"));
 
         assertThat(second).failsWithin(ONE_MINUTE).withThrowableThat().withMessageContaining("a check throws");
     }
@@ -45,7 +45,7 @@ class TrialHealthMonitorTest {
     @Tag("core")
     void aCheckThatHangsIsReportedUntilItReturns() {
         // given a sample that has timed out
-        TrialHealthMonitor hasty = new TrialHealthMonitor(Thread::new, judges::join, TimeLimits.PRODUCTION);
+        TrialHealthMonitor hasty = new TrialHealthMonitor(Thread::new, probes::join, TimeLimits.PRODUCTION);
         HealthSample timedOut = hasty.sampleHealth(0, Phase.TRYING).toCompletableFuture().join();
         assertThat(timedOut.problem()).contains("did not answer");
 
@@ -53,7 +53,7 @@ class TrialHealthMonitorTest {
         assertThat(hasty.sampleHealth(0, Phase.TRYING)).isCompletedWithValue(timedOut);
 
         // until the check returns
-        judges.complete(List.of());
+        probes.complete(List.of());
         await().atMost(ONE_MINUTE)
                 .until(() -> hasty.sampleHealth(0, Phase.TRYING).toCompletableFuture().join().problem() == null);
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.quarkiverse.raftconfig.runtime.schema.ExtensionStart;
+import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
 
 /** The parsers of libraries that check the value of a setting. */
 class ParsersTest {
@@ -19,7 +19,8 @@ class ParsersTest {
             "quarkus.datasource.reactive.max-size | 1 | 0", "quarkus.datasource.archive.reactive.max-size | 20 | -1",
             "quarkus.stork.bank.service-discovery.address-list | a:80, b | a:http" })
     void theLibraryAcceptsOneValueAndRejectsTheOther(String name, String valid, String invalid) {
-        ExtensionStart.ValueRule rule = Stream.of(new KafkaStart(), new ReactivePoolsStart(), new StorkStart())
+        ExtensionConfigValidator.ValueRule rule = Stream
+                .of(new KafkaConfigValidator(), new ReactivePoolConfigValidator(), new StorkConfigValidator())
                 .flatMap(it -> it.values().stream()).filter(it -> it.names().matcher(name).matches()).findFirst().orElseThrow();
 
         assertThat(accepts(rule, valid)).isTrue();
@@ -28,10 +29,10 @@ class ParsersTest {
 
     @Test
     void aReactiveUrlWithoutADriverIsRejected() {
-        assertThat(new ReactivePoolsStart().values().get(0).accepts().test("db:5432")).isFalse();
+        assertThat(new ReactivePoolConfigValidator().values().get(0).accepts().test("db:5432")).isFalse();
     }
 
-    private static boolean accepts(ExtensionStart.ValueRule rule, String value) {
+    private static boolean accepts(ExtensionConfigValidator.ValueRule rule, String value) {
         try {
             return rule.accepts().test(value);
         } catch (RuntimeException e) {

@@ -20,7 +20,7 @@ import org.eclipse.microprofile.config.spi.Converter;
 import org.hibernate.validator.constraints.LuhnCheck;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
+import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -216,7 +216,7 @@ class DeclaredValuesTest {
     }
 
     private static DeclaredValues values(Schema schema, SmallRyeConfig config) {
-        return new DeclaredValues(schema, config, ConfigRecipe.PLAIN, VALIDATION.getValidator(),
+        return new DeclaredValues(schema, config, ConfigBuilderSettings.PLAIN, VALIDATION.getValidator(),
                 DeclaredValuesTest.class.getClassLoader());
     }
 

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.log.Logged;
-import io.quarkiverse.raftconfig.properties.state.ClearState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.runtime.source.ConfigRecipe;
-import io.quarkiverse.raftconfig.runtime.source.Forms;
+import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
+import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
+import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.source.SeenReads;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -24,14 +24,14 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 /** A check that can't run is logged, and the other checks stay. In a native executable, a missing registration causes this. */
 class SkippedChecksTest {
     private final ClassLoader application = getClass().getClassLoader();
-    private final SeenReads reads = new SeenReads();
-    private final RaftConfigSource source = new RaftConfigSource(ClearState.EMPTY::seen, name -> false, name -> false,
-            new Forms(name -> false, name -> false, name -> false), 270, true, Runnable::run);
+    private final ConfigReadTracker reads = new ConfigReadTracker();
+    private final RaftConfigSource source = new RaftConfigSource(DecryptedState.EMPTY::seen, name -> false, name -> false,
+            new CollectionSyntax(name -> false, name -> false, name -> false), 270, true, Runnable::run);
     private final SmallRyeConfig config = new SmallRyeConfigBuilder().withSources(source).withInterceptors(reads).build();
 
     @Test
     void anExtensionWhoseStepsCantBeFoundLeavesTheChecksOfTheOthers() {
-        ExtensionStart broken = new ExtensionStart() {
+        ExtensionConfigValidator broken = new ExtensionConfigValidator() {
             @Override
             public List<Step> steps() {
                 throw new NoClassDefFoundError("canary");
@@ -63,11 +63,11 @@ class SkippedChecksTest {
 
     private static List<Violation> problems(NextStart start) {
         return start.problems(List.of(new Change("pool.size", "canary", Expectation.none())),
-                ClearState.EMPTY.after(List.of()));
+                DecryptedState.EMPTY.after(List.of()));
     }
 
-    private static ExtensionStart with(Runnable work) {
-        return new ExtensionStart() {
+    private static ExtensionConfigValidator with(Runnable work) {
+        return new ExtensionConfigValidator() {
             @Override
             public List<Step> steps() {
                 return List.of(new Step("the pool", "a number", work, name -> false));
@@ -75,12 +75,12 @@ class SkippedChecksTest {
         };
     }
 
-    private NextStart of(ExtensionStart... extensions) {
+    private NextStart of(ExtensionConfigValidator... extensions) {
         Schema schema = Schema.of(application);
         Dependents dependents = new Dependents(schema, config, source, reads, () -> List.of(extensions));
         return new NextStart(schema, dependents,
-                new HypotheticalConfig(schema, config, source, reads, ConfigRecipe.PLAIN, application),
-                new DeclaredValues(schema, config, ConfigRecipe.PLAIN,
+                new HypotheticalConfig(schema, config, source, reads, ConfigBuilderSettings.PLAIN, application),
+                new DeclaredValues(schema, config, ConfigBuilderSettings.PLAIN,
                         Validation.buildDefaultValidatorFactory().getValidator(),
                         application),
                 ConfigValidator.EMPTY);

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.StorableSettings;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -115,7 +115,7 @@ class ApplicationListsTest {
     /** Of an application with one REST client. */
     private static NameRules rules(Map<String, String> settings) {
         StorableSettings client = name -> {
-            Name parts = Name.of(name);
+            ParsedName parts = ParsedName.of(name);
             String profile = name.substring(0, name.length() - parts.withoutProfile().length());
             List<String> names = BANK.stream().map(it -> profile + it).toList();
             List<String> defaults = List.of(profile + "quarkus.rest-client.url");

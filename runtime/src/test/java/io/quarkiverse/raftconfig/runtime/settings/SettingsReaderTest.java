@@ -180,7 +180,7 @@ class SettingsReaderTest {
         assertThat(prefix(rights, "shop.banner").read()).contains(List.of("guests"));
         assertThat(rights.read()).containsExactly("raft-config-read");
         assertThat(rights.admin()).containsExactly("root");
-        assertThat(settings.given().unknown()).isEmpty();
+        assertThat(settings.configured().unknown()).isEmpty();
         assertThat(settings.initial()).containsEntry("quarkus.raft-config.rights.prefixes.\"stock\".write", "stock");
     }
 

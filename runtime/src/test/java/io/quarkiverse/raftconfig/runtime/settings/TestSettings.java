@@ -40,7 +40,7 @@ public final class TestSettings {
         all.putAll(settings);
         Settings read = read(launchMode, all);
         return new Settings(launchMode, read.nodeId(), read.members(), read.pods(), read.tls(), read.dataDir(),
-                read.readiness(), read.mapping(), read.initial(), read.given(), limits);
+                read.readiness(), read.mapping(), read.initial(), read.configured(), limits);
     }
 
     /** @param environment variables, by name */

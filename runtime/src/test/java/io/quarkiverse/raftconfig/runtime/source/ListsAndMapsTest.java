@@ -33,9 +33,9 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.generation.Generation;
+import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.properties.state.States;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -132,7 +132,7 @@ class ListsAndMapsTest {
         put("tags[0]", "a");
         put("tags[1]", "b");
         SmallRyeConfig config = config(Map.of());
-        LiveValues values = new LiveValues(source, States.seenIn(state), config, ConfigRecipe.PLAIN,
+        LiveValues values = new LiveValues(source, States.seenIn(state), config, ConfigBuilderSettings.PLAIN,
                 getClass().getClassLoader(),
                 ConfigValidator.EMPTY);
         LiveValue<?> element = values.property("tags[1]", type("optional"), null);
@@ -142,7 +142,7 @@ class ListsAndMapsTest {
         put("tags[1]", null);
 
         // then neither the API nor a reader of the deployed configuration sees it
-        assertThat(new Shadows(config, source).winner("tags[1]", "tags[1]").source()).isNull();
+        assertThat(new OverrideResolver(config, source).winner("tags[1]", "tags[1]").source()).isNull();
         assertThat(source.without(() -> config.getOptionalValue("tags[1]", String.class))).isEmpty();
 
         // and the live value is without it as soon as it follows
@@ -182,7 +182,7 @@ class ListsAndMapsTest {
 
         // when the element is removed before its name is cached
         put("tags[0]", "a");
-        SeenState withElement = States.seen(state);
+        StateWithTrial withElement = States.seen(state);
         put("tags[0]", null);
         source.refreshNames(withElement, config);
 
@@ -196,7 +196,7 @@ class ListsAndMapsTest {
         put("tags[0]", "a");
         put("map.x", "1");
         SmallRyeConfig config = config(Map.of());
-        LiveValues values = new LiveValues(source, States.seenIn(state), config, ConfigRecipe.PLAIN,
+        LiveValues values = new LiveValues(source, States.seenIn(state), config, ConfigBuilderSettings.PLAIN,
                 getClass().getClassLoader(),
                 ConfigValidator.EMPTY);
         ExecutorService threads = Executors.newFixedThreadPool(3);
@@ -251,7 +251,7 @@ class ListsAndMapsTest {
         put("tags[0]", "first");
         put("map.x", "first");
         SmallRyeConfig config = config(Map.of());
-        LiveValues values = new LiveValues(source, States.seenIn(state), config, ConfigRecipe.PLAIN,
+        LiveValues values = new LiveValues(source, States.seenIn(state), config, ConfigBuilderSettings.PLAIN,
                 getClass().getClassLoader(),
                 ConfigValidator.EMPTY);
         LiveValue<?> liveList = values.property("tags", type("optionalList"), null);
@@ -291,7 +291,7 @@ class ListsAndMapsTest {
 
     /** What the application has to see; null for nothing. */
     private @Nullable Object shown(String name, String first, String second) {
-        SeenState now = States.seen(state);
+        StateWithTrial now = States.seen(state);
         Property whole = now.find(name);
         List<Property> elements = Stream.of(first, second).map(now::find).filter(Objects::nonNull).toList();
         boolean isList = name.equals("tags");
@@ -314,13 +314,13 @@ class ListsAndMapsTest {
         put("other", "x");
         put("read", "x");
         SmallRyeConfig config = config(Map.of());
-        Reading reading = new Reading(States.seen(state));
-        source.read(reading, () -> config.getValue("read", String.class));
+        LiveValueRead valueRead = new LiveValueRead(States.seen(state));
+        source.read(valueRead, () -> config.getValue("read", String.class));
 
         // when another one is written, then neither the names nor that reader are affected
         put("other", "y");
         assertThat(source.mayShowOtherNames(States.seen(state))).isFalse();
-        assertThat(reading.isOutdatedBy(States.seen(state))).isFalse();
+        assertThat(valueRead.isOutdatedBy(States.seen(state))).isFalse();
 
         // but the names are, when the list is written
         put("tags[0]", "element");
@@ -344,12 +344,12 @@ class ListsAndMapsTest {
         assertThat(config(Map.of()).getValue("discount", Integer.class)).isEqualTo(20);
     }
 
-    /** {@link Shadows} has to say so. */
+    /** {@link OverrideResolver} has to say so. */
     @Test
     void anInjectedMapIsTheOneTextOfAnySourceUntilQuarkus4() {
         put("map.x", "replicated");
         assertThat(injected(config(Map.of("map", "x=file")), "map", "map"))
-                .isEqualTo(Map.of("x", Generation.CURRENT.prefersWholeMaps() ? "file" : "replicated"));
+                .isEqualTo(Map.of("x", QuarkusCompat.CURRENT.prefersWholeMaps() ? "file" : "replicated"));
     }
 
     /** It knows the form with all in one text for lists only. */
@@ -358,12 +358,12 @@ class ListsAndMapsTest {
         put("mapped.map.x", "1");
         put("mapped.map", "x=2;y=3");
         SmallRyeConfig config = config(Map.of());
-        LiveValues values = new LiveValues(source, States.seenIn(state), config, ConfigRecipe.PLAIN,
+        LiveValues values = new LiveValues(source, States.seenIn(state), config, ConfigBuilderSettings.PLAIN,
                 getClass().getClassLoader(),
                 ConfigValidator.EMPTY);
 
         assertThat(((Mapped) values.mapping(Mapped.class, "mapped").get()).map()).isEqualTo(Map.of("x", "1"));
-        assertThat(new Shadows(config, source).winner("mapped.map", "mapped.map").name()).isEqualTo("mapped.map.x");
+        assertThat(new OverrideResolver(config, source).winner("mapped.map", "mapped.map").name()).isEqualTo("mapped.map.x");
     }
 
     /** Without the annotation, or the build would take it for settings of the extension. */
@@ -443,7 +443,8 @@ class ListsAndMapsTest {
 
     private RaftConfigSource source(TimeLimits limits) {
         return new RaftConfigSource(States.seenIn(state), name -> false, name -> false,
-                new Forms(name -> name.endsWith("map"), "mapped.map"::equals, name -> false), null, 270, true, Runnable::run,
+                new CollectionSyntax(name -> name.endsWith("map"), "mapped.map"::equals, name -> false), null, 270, true,
+                Runnable::run,
                 limits);
     }
 

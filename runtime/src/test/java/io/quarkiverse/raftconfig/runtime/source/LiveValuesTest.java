@@ -239,7 +239,7 @@ class LiveValuesTest {
 
     private LiveValues values(Map<String, String> lower, Map<String, String> higher) {
         RaftConfigSource source = new RaftConfigSource(States.seenIn(state), name -> false, name -> false,
-                new Forms(name -> false, name -> false, name -> false), 270, true,
+                new CollectionSyntax(name -> false, name -> false, name -> false), 270, true,
                 Runnable::run);
         config = new SmallRyeConfigBuilder()
                 .addDefaultInterceptors()
@@ -253,7 +253,8 @@ class LiveValuesTest {
                 .withSources(new PropertiesConfigSource(lower, "lower", 250), new PropertiesConfigSource(higher, "higher", 300))
                 .withSources(source)
                 .build();
-        return new LiveValues(source, States.seenIn(state), config, ConfigRecipe.PLAIN, LiveValuesTest.class.getClassLoader(),
+        return new LiveValues(source, States.seenIn(state), config, ConfigBuilderSettings.PLAIN,
+                LiveValuesTest.class.getClassLoader(),
                 NO_THIRTEEN);
     }
 

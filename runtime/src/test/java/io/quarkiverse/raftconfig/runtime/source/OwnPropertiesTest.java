@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.States;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -28,14 +28,15 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 
 /** What the application {@code orders} reads from a store that it shares with others. */
 class OwnPropertiesTest {
-    private static final Forms FORMS = new Forms(name -> name.endsWith("map"), name -> false, name -> false);
+    private static final CollectionSyntax SYNTAX = new CollectionSyntax(name -> name.endsWith("map"), name -> false,
+            name -> false);
 
     private final ConfigState state = new ConfigState();
     private long index;
 
     private record Application(RaftConfigSource source, SmallRyeConfig config) {
-        Shadows.Winner winner(String stored) {
-            return new Shadows(config, source).winner(stored, Name.of(stored).withoutProfile());
+        OverrideResolver.Winner winner(String stored) {
+            return new OverrideResolver(config, source).winner(stored, ParsedName.of(stored).withoutProfile());
         }
     }
 
@@ -186,10 +187,10 @@ class OwnPropertiesTest {
     private Application start(boolean hasName, String profiles, Map<String, String> file, Map<String, String> environment) {
         List<String> active = List.of(profiles.split(","));
         List<String> setting = List.of("%orders.bank.url", "%orders.bank.uri");
-        OwnProperties own = new OwnProperties("orders", active, FORMS, name -> setting.contains(name) ? setting : List.of());
-        RaftConfigSource source = new RaftConfigSource(States.seenIn(state), name -> false, name -> false, FORMS,
+        OwnProperties own = new OwnProperties("orders", active, SYNTAX, name -> setting.contains(name) ? setting : List.of());
+        RaftConfigSource source = new RaftConfigSource(States.seenIn(state), name -> false, name -> false, SYNTAX,
                 hasName ? own : null, 270, true, Runnable::run, new TimeLimits(30));
-        NamesInterceptor interceptor = new NamesInterceptor();
+        NameListingInterceptor interceptor = new NameListingInterceptor();
         interceptor.protects(source);
         SmallRyeConfig config = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfiles(new ArrayList<>(active))
                 .withInterceptors(interceptor).withSources(source, source.lastValues(),

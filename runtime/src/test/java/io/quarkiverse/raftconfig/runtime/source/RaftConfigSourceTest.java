@@ -163,7 +163,7 @@ class RaftConfigSourceTest {
                 .withSources(new PropertiesConfigSource(lower, "lower", lowerOrdinal))
                 .withSources(new PropertiesConfigSource(higher, "higher", higherOrdinal))
                 .withSources(new RaftConfigSource(States.seenIn(state), name -> name.startsWith("quarkus."), name -> false,
-                        new Forms(name -> false, name -> false, name -> false), 270,
+                        new CollectionSyntax(name -> false, name -> false, name -> false), 270,
                         expressions,
                         background::add))
                 .build();

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LiveValue;
-import io.quarkiverse.raftconfig.properties.state.ClearStates;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.SeenState;
+import io.quarkiverse.raftconfig.properties.state.StateDecryptor;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
@@ -26,14 +26,14 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 class TrialOverlayTest {
     private final ConfigState state = new ConfigState();
     private final TrialOverlay tried = new TrialOverlay();
-    private final ClearStates clear = new ClearStates(encrypted -> null);
+    private final StateDecryptor decryptor = new StateDecryptor(encrypted -> null);
     private long index;
     private final RaftConfigSource source = new RaftConfigSource(this::seen, name -> false, name -> false,
-            new Forms(name -> name.endsWith("map"), "mapped.map"::equals, name -> false), 270, true, Runnable::run);
+            new CollectionSyntax(name -> name.endsWith("map"), "mapped.map"::equals, name -> false), 270, true, Runnable::run);
     private final SmallRyeConfig config = new SmallRyeConfigBuilder().addDefaultInterceptors()
             .withSources(new PropertiesConfigSource(Map.of("price", "0"), "file", 250))
             .withSources(source, source.lastValues()).build();
-    private final LiveValues values = new LiveValues(source, this::seen, config, ConfigRecipe.PLAIN,
+    private final LiveValues values = new LiveValues(source, this::seen, config, ConfigBuilderSettings.PLAIN,
             getClass().getClassLoader(),
             ConfigValidator.EMPTY);
     private final LiveValue<?> price = values.property("price", Integer.class, null);
@@ -48,11 +48,11 @@ class TrialOverlayTest {
         Map<String, String> map();
     }
 
-    private SeenState seen() {
+    private StateWithTrial seen() {
         if (index == 0) {
             write(put("price", "1"), put("tags[0]", "a"), put("tags[1]", "b"), put("map.x", "1"));
         }
-        return tried.of(clear.of(state.published()));
+        return tried.of(decryptor.of(state.published()));
     }
 
     private void write(Change... changes) {
@@ -67,12 +67,12 @@ class TrialOverlayTest {
     }
 
     private void begin(Change... changes) {
-        tried.begin(List.of(changes), state.published().revision(), clear.of(state.published()));
+        tried.begin(List.of(changes), state.published().revision(), decryptor.of(state.published()));
         follow();
     }
 
     private void end() {
-        tried.end(clear.of(state.published()));
+        tried.end(decryptor.of(state.published()));
         follow();
     }
 

@@ -26,8 +26,8 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
@@ -52,11 +52,11 @@ class EncryptedSecretsTest {
         final ConfigClient client;
         final ConfigStore store;
         final ReactiveConfigStore reactive;
-        final Encryption encryption;
+        final SecretEncryption encryption;
 
         Node(String key, String... previous) {
             AnyThread thread = new AnyThread();
-            encryption = new Encryption("a", new Keyring(key.isEmpty() ? null : key, Arrays.asList(previous)),
+            encryption = new SecretEncryption("a", new Keyring(key.isEmpty() ? null : key, Arrays.asList(previous)),
                     NameRules.DEFAULTS,
                     () -> others);
             client = new ConfigClient(replica,
@@ -185,15 +185,15 @@ class EncryptedSecretsTest {
         assertThat(other.encryption.problem(replica.state())).contains("secrets.previous-keys");
 
         // and a node without any key is told to set secrets.key: with previous keys alone it would write clear text
-        Encryption without = new Node("").encryption;
+        SecretEncryption without = new Node("").encryption;
         assertThat(without.problem(replica.state())).contains("secrets.key").doesNotContain("previous-keys");
         assertThat(without.whyUnreadable(stored(NAME))).contains("secrets.key").doesNotContain("previous-keys");
 
         // and it sees it once it is written with a key that it has
-        long names = other.client.clearState().seen().version().namesRevision();
+        long names = other.client.decryptedState().seen().version().namesRevision();
         new Node(NEW, OLD).store.put(NAME, "three");
         assertThat(other.store.get(NAME)).get().extracting(Property::value).isEqualTo("three");
-        assertThat(other.client.clearState().seen().version().namesRevision()).isGreaterThan(names);
+        assertThat(other.client.decryptedState().seen().version().namesRevision()).isGreaterThan(names);
     }
 
     @Test
@@ -267,7 +267,7 @@ class EncryptedSecretsTest {
     void declaredTypesAndLimitsAreThoseOfTheClearValue() {
         WriteLimits small = new WriteLimits(20, 10, WriteLimits.DEFAULTS.store(), 2, 25, 30, 600_000, false);
         ApplicationChecks digits = (name, value) -> value.matches("\\d+") ? List.of() : List.of("must be a number");
-        Encryption encryption = new Encryption("a", new Keyring(NEW, List.of()), NameRules.DEFAULTS, Map::of);
+        SecretEncryption encryption = new SecretEncryption("a", new Keyring(NEW, List.of()), NameRules.DEFAULTS, Map::of);
         AnyThread thread = new AnyThread();
         ConfigStore store = new BlockingConfigStore(
                 new ConfigClient(replica, new WriteValidator(small, digits, encryption), thread, 10), thread);
@@ -314,7 +314,7 @@ class EncryptedSecretsTest {
         // given a value that a node with the former rule has encrypted
         NameRules former = new NameRules(NameRules.PROTECTED, NameRules.matching(List.of("*token*")));
         AnyThread thread = new AnyThread();
-        Encryption encryption = new Encryption("b", new Keyring(NEW, List.of()), former, Map::of);
+        SecretEncryption encryption = new SecretEncryption("b", new Keyring(NEW, List.of()), former, Map::of);
         ConfigStore earlier = new BlockingConfigStore(new ConfigClient(replica,
                 new WriteValidator(WriteLimits.DEFAULTS, TestRules.ANY_VALUE, encryption), thread, 10), thread);
         WriteOptions once = WriteOptions.DEFAULTS.withIdempotencyKey("k-1");
@@ -363,11 +363,11 @@ class EncryptedSecretsTest {
         // and with the key it is there
         ConfigClient client = client(fresh, OLD);
         new TestWrites.Restoring(client).restore(backup, false, Duration.ofMinutes(1)).await().indefinitely();
-        assertThat(client.clearState().get(NAME)).get().extracting(Property::value).isEqualTo("one");
+        assertThat(client.decryptedState().get(NAME)).get().extracting(Property::value).isEqualTo("one");
     }
 
     private static ConfigClient client(InMemoryNode replica, String key) {
-        Encryption encryption = new Encryption("a", new Keyring(key, List.of()), NameRules.DEFAULTS, Map::of);
+        SecretEncryption encryption = new SecretEncryption("a", new Keyring(key, List.of()), NameRules.DEFAULTS, Map::of);
         return new ConfigClient(replica,
                 new WriteValidator(WriteLimits.DEFAULTS, TestRules.ANY_VALUE, encryption),
                 new AnyThread(), 10);

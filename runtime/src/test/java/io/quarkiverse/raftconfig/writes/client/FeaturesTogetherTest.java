@@ -28,9 +28,10 @@ import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
@@ -40,7 +41,6 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.ApprovalWrite;
@@ -67,7 +67,7 @@ class FeaturesTogetherTest {
     /** A node with its keys, which makes plans when the test lets time pass. */
     private static final class Leader {
         final InMemoryNode node;
-        final Encryption encryption;
+        final SecretEncryption encryption;
         final ConfigClient client;
         final ConfigStore store;
         final DuePlans plans;
@@ -78,7 +78,7 @@ class FeaturesTogetherTest {
             var names = new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of("fee"));
             AnyThread thread = AnyThread.alone();
             this.node = node;
-            this.encryption = new Encryption("a", new Keyring(key, List.of(previousKeys)), names, Map::of);
+            this.encryption = new SecretEncryption("a", new Keyring(key, List.of(previousKeys)), names, Map::of);
             this.client = new ConfigClient(node,
                     new WriteValidator(WriteLimits.DEFAULTS, TestRules.requiring("name"), encryption), thread, 0);
             this.store = new BlockingConfigStore(client, thread);
@@ -180,7 +180,8 @@ class FeaturesTogetherTest {
         // given an application without approvals, and a temporary password that was overwritten
         ConfigStore plain = new BlockingConfigStore(
                 new ConfigClient(node, new WriteValidator(WriteLimits.DEFAULTS, ApplicationChecks.NONE,
-                        new Encryption("a", new Keyring(KEY, List.of()), NameRules.DEFAULTS, Map::of)), AnyThread.alone(), 0),
+                        new SecretEncryption("a", new Keyring(KEY, List.of()), NameRules.DEFAULTS, Map::of)), AnyThread.alone(),
+                        0),
                 AnyThread.alone());
         store.put(PASSWORD, "lasting");
         write(Write.Origin.JAVA, null, MINUTE, null, put(PASSWORD, "temporary"));
@@ -254,7 +255,7 @@ class FeaturesTogetherTest {
         store.put(PASSWORD, "second");
         var names = new NameRules(NameRules.PROTECTED, name -> false, List.of(), List.of("fee"));
         var rules = new WriteValidator(WriteLimits.DEFAULTS, ApplicationChecks.NONE,
-                new Encryption("a", new Keyring(KEY, List.of()), names, Map::of));
+                new SecretEncryption("a", new Keyring(KEY, List.of()), names, Map::of));
 
         // when it sends a rollback as a transaction
         new BlockingConfigStore(new ConfigClient(node, rules, AnyThread.alone(), 0), AnyThread.alone()).rollback(1, "",
@@ -367,7 +368,7 @@ class FeaturesTogetherTest {
         leader.pass(Duration.ofMinutes(10));
 
         // then the history has each step
-        VisibleState state = leader.client.state();
+        ClientVisibleState state = leader.client.state();
         assertThat(state.revisionsAfter(0).stream().flatMap(it -> state.planEvents(it.revision()).stream())
                 .map(it -> it.type() + " " + it.plan().kind() + " " + it.plan().name())).containsExactly(
                         "PLANNED BEGIN made", "PLANNED BEGIN cancelled", "PLANNED BEGIN overwritten",

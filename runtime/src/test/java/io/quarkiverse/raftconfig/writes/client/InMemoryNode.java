@@ -23,8 +23,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
@@ -235,7 +235,7 @@ public final class InMemoryNode extends UnusedNode {
     @Override
     public MemberStatus status() {
         Membership membership = Membership.BLANK.atFeatureLevel(featureLevel);
-        Identity self = new Identity(new NodeId("a"), new StorageId(1, 1), clusterId);
+        NodeIdentity self = new NodeIdentity(new NodeId("a"), new StorageId(1, 1), clusterId);
         return new MemberStatus(self, Role.LEADER, 1, self.nodeId(), index, index, index, 0, state.published().revision(), 0,
                 membership, 0, membership, 0, false, new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), new TreeMap<>(),
                 new TreeMap<>(), true, true, false, null, null);

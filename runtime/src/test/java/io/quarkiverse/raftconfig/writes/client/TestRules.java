@@ -5,8 +5,8 @@ import java.util.Map;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
@@ -47,6 +47,6 @@ final class TestRules {
     }
 
     static WriteValidator of(WriteLimits limits, NameRules names, ApplicationChecks values) {
-        return new WriteValidator(limits, values, new Encryption("", new Keyring(null, List.of()), names, Map::of));
+        return new WriteValidator(limits, values, new SecretEncryption("", new Keyring(null, List.of()), names, Map::of));
     }
 }

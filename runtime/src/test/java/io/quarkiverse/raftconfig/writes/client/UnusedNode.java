@@ -12,9 +12,9 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
@@ -54,7 +54,7 @@ abstract class UnusedNode implements MemberNode {
     }
 
     @Override
-    public CompletionStage<Reply.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
+    public CompletionStage<FeedResponse.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
         throw new UnsupportedOperationException();
     }
 
@@ -104,12 +104,12 @@ abstract class UnusedNode implements MemberNode {
     }
 
     @Override
-    public ConductedTrial conduct(ConductedTrial.Values values) {
+    public CoordinatedTrial conduct(CoordinatedTrial.Values values) {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public ConductedTrial.@Nullable Failure failedTrial(long proposal) {
+    public CoordinatedTrial.@Nullable Failure failedTrial(long proposal) {
         return null;
     }
 

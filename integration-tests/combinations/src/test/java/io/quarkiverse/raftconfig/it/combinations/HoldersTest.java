@@ -21,7 +21,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
@@ -148,10 +148,10 @@ class HoldersTest {
             }
 
             @Override
-            public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+            public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
                 return CompletableFuture
-                        .completedFuture(new Reply.Checked("1".equals(inquiry.changes().get(0).value()) ? List.of()
-                                : List.of(new Reply.Problem("billing.limit", "is wrong"))));
+                        .completedFuture(new FeedResponse.Checked("1".equals(inquiry.changes().get(0).value()) ? List.of()
+                                : List.of(new FeedResponse.Problem("billing.limit", "is wrong"))));
             }
         });
         installation.time().passMillis(2_000);

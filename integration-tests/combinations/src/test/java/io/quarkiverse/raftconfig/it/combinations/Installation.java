@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
 import io.quarkiverse.raftconfig.cluster.node.VirtualCluster;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
-import io.quarkiverse.raftconfig.cluster.ports.Lanes;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Name;
@@ -100,7 +100,7 @@ final class Installation {
         this.feed = new VirtualFeed(time());
         this.wallOffsetMillis = now.toEpochMilli() - new SimLoop(time()).wallClockMillis();
         this.clock = newLoop();
-        cluster.times().recordWith((work, detail, nanos) -> linearizableReads += work == WorkTimes.Work.READ ? 1 : 0);
+        cluster.times().recordWith((work, detail, nanos) -> linearizableReads += work == WorkTimeMetrics.Work.READ ? 1 : 0);
         List<NodeId> founders = IntStream.rangeClosed(1, members).mapToObj(VirtualCluster::id).toList();
         founders.forEach(it -> cluster.network().readsUpTo(it, level.number));
         start(founders);
@@ -183,17 +183,17 @@ final class Installation {
 
     private WiredNode follow(Deployment deployment, FeedTransport transport, @Nullable ApplicationToken token) {
         SimLoop loop = newLoop();
-        Lanes lanes = new Lanes(loop::execute, loop::execute, loop::execute, loop::kill);
+        NodeExecutors executors = new NodeExecutors(loop::execute, loop::execute, loop::execute, loop::kill);
         SplittableRandom random = new SplittableRandom(nodes.size());
         FollowerNode follower = new FollowerNode(new NodeId(deployment.name() + "-follower"),
-                new FollowerNode.Ports(loop, lanes, transport, FollowerNode.Keeper.NONE, cluster.times()), 0, null,
+                new FollowerNode.Ports(loop, executors, transport, FollowerNode.Keeper.NONE, cluster.times()), 0, null,
                 token == null ? null : token.scope(), random);
         follower.start(null, List.of(leader + ":7431"), null, random);
         WiredNode node = token == null ? new WiredNode(follower, loop, deployment)
                 : new WiredNode(follower, loop, deployment, new Keyring(null, List.of(token.secretsKey())));
         nodes.put(node.id(), node);
         get(follower.caughtUp());
-        time().passMillis(Timing.ALIVE_MILLIS + SETTLE_MILLIS);
+        time().passMillis(FeedTiming.ALIVE_MILLIS + SETTLE_MILLIS);
         onStart.accept(node);
         return node;
     }

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
 import io.quarkiverse.raftconfig.runtime.schema.Declaration;
@@ -130,9 +130,9 @@ class JudgedWritesTest {
             }
 
             @Override
-            public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+            public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
                 return inquiry.topic() == Inquiry.Topic.NEXT_START ? new CompletableFuture<>()
-                        : CompletableFuture.completedFuture(new Reply.Checked(List.of(), COMPLETE, null));
+                        : CompletableFuture.completedFuture(new FeedResponse.Checked(List.of(), COMPLETE, null));
             }
         });
         installation.time().passMillis(2_000);

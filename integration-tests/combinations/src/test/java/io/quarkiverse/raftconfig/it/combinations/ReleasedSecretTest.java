@@ -20,8 +20,8 @@ import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.ReleasedData;
 import io.quarkiverse.raftconfig.cluster.node.TestSettings;
 import io.quarkiverse.raftconfig.cluster.node.VirtualCluster;
-import io.quarkiverse.raftconfig.cluster.ports.Lanes;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -52,8 +52,8 @@ class ReleasedSecretTest {
             SimLoop loop = empty.newLoop();
             RaftNode node = RaftNode.start(
                     TestSettings.of(RaftSettings.DEFAULTS, new TreeMap<>(), 10_000, 16 << 20, 1024, 10_000, 600_000),
-                    new RaftNode.Ports(loop, new Lanes(loop::execute, loop::execute, loop::execute, loop::kill), store,
-                            new InMemoryNetwork(empty.time(), new SplittableRandom(1)).transport(loop), new WorkTimes()),
+                    new RaftNode.Ports(loop, new NodeExecutors(loop::execute, loop::execute, loop::execute, loop::kill), store,
+                            new InMemoryNetwork(empty.time(), new SplittableRandom(1)).transport(loop), new WorkTimeMetrics()),
                     new SplittableRandom(1));
             WiredNode shop = new WiredNode(node, loop, empty.shop());
 

@@ -26,10 +26,10 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.ports.Lanes;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.FeedSettings;
 import io.quarkiverse.raftconfig.cluster.wire.TcpFeedTransport;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
@@ -118,8 +118,8 @@ class ConsoleManyApplicationsIT {
         TcpFeedTransport transport = new TcpFeedTransport(loop, FeedSettings.of("127.0.0.1", 0, 1, TimeLimits.PRODUCTION),
                 new PeerSecurity(SecretCredentials.withFollowers(STORE.secret(), null, id), false), id);
         Random random = new Random();
-        FollowerNode follower = new FollowerNode(id, new FollowerNode.Ports(loop, new Lanes(lane, lane, lane, () -> {
-        }), transport, FollowerNode.Keeper.NONE, new WorkTimes()), 0, random);
+        FollowerNode follower = new FollowerNode(id, new FollowerNode.Ports(loop, new NodeExecutors(lane, lane, lane, () -> {
+        }), transport, FollowerNode.Keeper.NONE, new WorkTimeMetrics()), 0, random);
         followers.add(follower);
         follower.start(null, STORE.addresses(), null, random);
         follower.firstState().toCompletableFuture().join();
@@ -130,9 +130,9 @@ class ConsoleManyApplicationsIT {
     /** Notes that it was asked, and answers as an earlier version does. */
     private record Counted(Build build, Set<String> asked) implements Application {
         @Override
-        public CompletionStage<Reply.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+        public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
             asked.add(build.application());
-            return CompletableFuture.completedFuture(new Reply.Checked(List.of()));
+            return CompletableFuture.completedFuture(new FeedResponse.Checked(List.of()));
         }
     }
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.name.Name.Segment;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 
 /** The console reads a name as the server does. */
 class ConsoleNamesIT {
@@ -20,7 +20,7 @@ class ConsoleNamesIT {
         Visitor alice = CONSOLE.visitor("alice");
         for (String text : List.of("a", "%dev.a.b", "a[0][12].b", "a.b[3]", "\"a.b\".c", "a.\"b.c\"[1]", "a.\"b[1]\"",
                 "a[x.y].b", "a.\"*\".b c")) {
-            Name name = Name.of(text);
+            ParsedName name = ParsedName.of(text);
             Object parts = alice.page().evaluate("""
                     async (name) => {
                         const { indexed, profiled, segments } = await import(new URL('model/names.js', location.href));

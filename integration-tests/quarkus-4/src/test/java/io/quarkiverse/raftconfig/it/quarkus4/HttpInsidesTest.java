@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.rest.generation.HttpInsides;
+import io.quarkiverse.raftconfig.rest.compat.HttpInternals;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -29,8 +29,8 @@ class HttpInsidesTest {
     @Test
     void asksForABodyAndPassesItOn() throws Exception {
         String answer = answerTo(request -> {
-            HttpInsides.writeContinue(request.response());
-            HttpInsides.setBody(request, Buffer.buffer("read before"));
+            HttpInternals.writeContinue(request.response());
+            HttpInternals.setBody(request, Buffer.buffer("read before"));
             request.next();
         });
 
@@ -41,7 +41,7 @@ class HttpInsidesTest {
     void disconnectsAClientBeforeTheResponseEnds() throws Exception {
         String answer = answerTo(request -> {
             request.response().setChunked(true).write("begun");
-            HttpInsides.disconnect(request);
+            HttpInternals.disconnect(request);
         });
 
         assertThat(answer).doesNotContain("\r\n0\r\n");

@@ -17,7 +17,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
-import io.quarkiverse.raftconfig.generation.Generation;
+import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 
 /** The classes of the extension were compiled for Quarkus 3. On this class path are libraries of Quarkus 4. */
 class ReferencesTest {
@@ -30,8 +30,8 @@ class ReferencesTest {
             "io.quarkus.runtime.configuration", "io.quarkus.runtime.shutdown");
 
     /** They are only loaded on Quarkus 3. */
-    private static final Set<String> FOR_QUARKUS_3 = Set.of(EXTENSION + ".generation.Quarkus3",
-            EXTENSION + ".generation.Vertx4", EXTENSION + ".generation.Vertx4$1");
+    private static final Set<String> FOR_QUARKUS_3 = Set.of(EXTENSION + ".compat.Quarkus3Compat",
+            EXTENSION + ".compat.DedicatedVertx4", EXTENSION + ".compat.DedicatedVertx4$1");
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages(EXTENSION);
@@ -45,9 +45,9 @@ class ReferencesTest {
     /** Otherwise the other test proves nothing. */
     @Test
     void whatIsOnlyForQuarkus3HasMissingReferences() {
-        assertThat(missing(CLASSES.get(EXTENSION + ".generation.Vertx4")))
+        assertThat(missing(CLASSES.get(EXTENSION + ".compat.DedicatedVertx4")))
                 .anyMatch(it -> it.contains("io.vertx.core.impl.VertxBuilder"));
-        assertThat(missing(CLASSES.get(EXTENSION + ".generation.Quarkus3")))
+        assertThat(missing(CLASSES.get(EXTENSION + ".compat.Quarkus3Compat")))
                 .anyMatch(it -> it.contains("ConfigMappingLoader.getConfigMapping"));
         assertThat(CLASSES.contain(EXTENSION + ".rest.ApiResource")).isTrue();
         assertThat(CLASSES.contain(EXTENSION + ".deployment.RaftConfigProcessor")).isTrue();
@@ -55,7 +55,7 @@ class ReferencesTest {
 
     @Test
     void theClassThatIsFoundByItsNameExists() {
-        assertThat(Generation.CURRENT.propertyCreator()).isNotNull();
+        assertThat(QuarkusCompat.CURRENT.propertyCreator()).isNotNull();
     }
 
     private static Stream<String> missing(JavaClass type) {

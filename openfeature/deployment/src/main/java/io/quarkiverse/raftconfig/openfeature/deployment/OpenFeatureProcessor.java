@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.openfeature.deployment;
 import io.quarkiverse.raftconfig.deployment.schema.FlagsBuildItem;
 import io.quarkiverse.raftconfig.openfeature.Flag;
 import io.quarkiverse.raftconfig.openfeature.FlagConverter;
-import io.quarkiverse.raftconfig.openfeature.OpenFeatureBeans;
+import io.quarkiverse.raftconfig.openfeature.FlagProviderLifecycle;
 import io.quarkiverse.raftconfig.openfeature.ProviderProducer;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
@@ -22,7 +22,7 @@ public final class OpenFeatureProcessor {
     @BuildStep
     void beans(RaftConfigBuildTimeConfig config, BuildProducer<AdditionalBeanBuildItem> beans) {
         if (config.evaluateFlags()) {
-            beans.produce(AdditionalBeanBuildItem.builder().addBeanClasses(OpenFeatureBeans.class, ProviderProducer.class)
+            beans.produce(AdditionalBeanBuildItem.builder().addBeanClasses(FlagProviderLifecycle.class, ProviderProducer.class)
                     .setUnremovable().build());
         }
     }

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 
 /**
@@ -24,6 +24,6 @@ record ApplicationRights(SortedMap<String, Right> byName, SortedSet<String> shar
     /** @param start a name, or the beginning of names */
     boolean isReadableShared(String start) {
         return !byName.isEmpty() && (!start.startsWith("%")
-                || sharedProfiles.stream().anyMatch(profile -> start.startsWith(Name.withProfile(profile, ""))));
+                || sharedProfiles.stream().anyMatch(profile -> start.startsWith(ParsedName.withProfile(profile, ""))));
     }
 }

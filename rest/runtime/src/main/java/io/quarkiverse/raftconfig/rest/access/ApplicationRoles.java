@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 
-import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 
@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
  * @param tokens the scopes of all stored tokens
  */
 public record ApplicationRoles(List<Pattern> patterns, List<String> sharedProfiles, Set<String> reserved,
-        Supplier<List<Scope>> tokens) {
+        Supplier<List<TokenScope>> tokens) {
 
     /** The roles that begin with {@code before} and end with {@code after}. */
     public record Pattern(String before, String after, Right right) {
@@ -61,15 +61,15 @@ public record ApplicationRoles(List<Pattern> patterns, List<String> sharedProfil
         if (byName.isEmpty()) {
             return ApplicationRights.NONE;
         }
-        List<Scope> scopes = tokens.get();
+        List<TokenScope> scopes = tokens.get();
         byName.keySet().removeIf(name -> !isApplication(name, scopes));
         SortedSet<String> shared = new TreeSet<>(sharedProfiles);
         scopes.stream().filter(it -> byName.containsKey(it.application())).forEach(it -> shared.addAll(it.profiles()));
         return new ApplicationRights(byName, shared);
     }
 
-    private boolean isApplication(String name, List<Scope> scopes) {
-        return Scope.isPossibleApplication(name) && !reserved.contains(name) && !sharedProfiles.contains(name)
+    private boolean isApplication(String name, List<TokenScope> scopes) {
+        return TokenScope.isPossibleApplication(name) && !reserved.contains(name) && !sharedProfiles.contains(name)
                 && scopes.stream().noneMatch(it -> it.sharesProfile(name));
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Call;
@@ -175,7 +175,7 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
     /** All names that an import of {@code names} can write: a list in it replaces the whole list. */
     public static Collection<String> withLists(Collection<String> names) {
         Collection<String> all = new TreeSet<>(names);
-        names.forEach(name -> all.addAll(Name.of(name).listsAround()));
+        names.forEach(name -> all.addAll(ParsedName.of(name).listsAround()));
         return all;
     }
 }

@@ -8,9 +8,9 @@ import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.LogLevel;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 
 /**
  * Decides what a caller may do, by property name; {@link Caller} rejects the rest. Names are compared as they are
@@ -76,7 +76,7 @@ public final class Rights {
 
     private static void addPrefixOf(String application, SortedSet<String> prefixes) {
         if (!prefixes.contains("")) {
-            prefixes.add(Name.withProfile(application, ""));
+            prefixes.add(ParsedName.withProfile(application, ""));
         }
     }
 
@@ -99,7 +99,7 @@ public final class Rights {
     }
 
     public boolean cover(Right right, String name) {
-        return names.isCovered(name, it -> prefixes(right).stream().anyMatch(prefix -> Name.isBelow(prefix, it)));
+        return names.isCovered(name, it -> prefixes(right).stream().anyMatch(prefix -> ParsedName.isBelow(prefix, it)));
     }
 
     /** As {@link #cover}, with the shared values that the caller's applications read. */
@@ -120,7 +120,8 @@ public final class Rights {
             return null;
         }
         return new Selection(prefix,
-                name -> applications.isReadableShared(name) || readable.stream().anyMatch(own -> Name.isBelow(own, name)));
+                name -> applications.isReadableShared(name)
+                        || readable.stream().anyMatch(own -> ParsedName.isBelow(own, name)));
     }
 
     /** Whether the property is only for admins, and the caller is none. A team may change its own log levels. */
@@ -129,14 +130,14 @@ public final class Rights {
     }
 
     private boolean isOwnLogLevel(String name) {
-        String application = Name.of(name).profile();
-        return application != null && applications.have(Right.WRITE, application) && LogLevel.isSetBy(name);
+        String application = ParsedName.of(name).profile();
+        return application != null && applications.have(Right.WRITE, application) && LogLevelNames.isSetBy(name);
     }
 
     /** Whether the caller has this right for all names that begin with {@code start}, which may end within a segment. */
     public boolean coverAll(Right right, String start) {
         return prefixes(right).stream()
-                .anyMatch(prefix -> Name.isBelow(prefix, start) && !(start.equals(prefix) && isOpen(prefix)));
+                .anyMatch(prefix -> ParsedName.isBelow(prefix, start) && !(start.equals(prefix) && isOpen(prefix)));
     }
 
     /** The prefixes for which the caller has this right, in a form that lists and watches accept. */
@@ -144,7 +145,7 @@ public final class Rights {
         return prefixes(right).stream().map(prefix -> isOpen(prefix) ? prefix + "." : prefix).distinct().toList();
     }
 
-    /** The prefixes for which the caller has this right, as {@link Name#isBelow} needs them. */
+    /** The prefixes for which the caller has this right, as {@link ParsedName#isBelow} needs them. */
     SortedSet<String> prefixes(Right right) {
         return right == Right.READ ? readable : writable;
     }

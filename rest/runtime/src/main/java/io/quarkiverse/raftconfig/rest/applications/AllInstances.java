@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.cluster.ask.Applications;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
@@ -20,19 +20,19 @@ import io.smallrye.mutiny.Uni;
  *
  * @param missingMembers those that have not answered. Their instances and followers are not counted
  */
-record AllInstances(Frame.Census census, List<String> missingMembers) {
+record AllInstances(FeedFrame.Census census, List<String> missingMembers) {
 
     /** @throws Problem on a follower */
     static Uni<AllInstances> of(Node node) {
         MemberNode self = Members.requireMember(node);
         Applications applications = self.applications();
         MemberStatus status = self.status();
-        SortedMap<NodeId, CompletableFuture<Frame.Census>> answers = new TreeMap<>();
+        SortedMap<NodeId, CompletableFuture<FeedFrame.Census>> answers = new TreeMap<>();
         answers.put(status.identity().nodeId(), applications.census().toCompletableFuture());
         status.membership().replicas().forEach(replica -> answers.computeIfAbsent(replica.node(),
                 member -> applications.censusOf(member, node.limits().censusMillis()).toCompletableFuture()));
         return Responses.onWorker(() -> CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)))
-                .map(done -> new AllInstances(Frame.Census.sum(answers.values().stream().map(CompletableFuture::join)),
+                .map(done -> new AllInstances(FeedFrame.Census.sum(answers.values().stream().map(CompletableFuture::join)),
                         answers.entrySet().stream().filter(it -> it.getValue().join().builds().isEmpty())
                                 .map(it -> it.getKey().value()).toList()));
     }

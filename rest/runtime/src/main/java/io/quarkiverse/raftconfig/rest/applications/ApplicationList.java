@@ -11,9 +11,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Call;
@@ -36,11 +36,11 @@ public record ApplicationList(Node node) {
         });
     }
 
-    private ObjectNode view(Frame.Census census, Caller caller) {
+    private ObjectNode view(FeedFrame.Census census, Caller caller) {
         SortedMap<String, SortedMap<Build, Instances>> byName = new TreeMap<>();
         census.builds().forEach((build, instances) -> {
             if (!build.equals(Build.UNKNOWN)
-                    && caller.rights().coverAll(Right.READ, Name.withProfile(build.application(), ""))) {
+                    && caller.rights().coverAll(Right.READ, ParsedName.withProfile(build.application(), ""))) {
                 byName.computeIfAbsent(build.application(), name -> new TreeMap<>()).put(build, instances);
             }
         });

@@ -15,12 +15,12 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Description;
 import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.cluster.Members;
@@ -70,11 +70,11 @@ public record ApplicationReads(Node node, NameRules names) {
         Build build = build(call, application);
         Rights rights = Caller.of(call).rights();
         return Uni.createFrom().deferred(() -> {
-            VisibleState state = node.state().visible();
+            ClientVisibleState state = node.state().visible();
             List<Property> found = state.table().properties().tailMap(cursor == null ? "" : cursor.after(), false).values()
                     .stream()
-                    .filter(it -> build.mayRead(Name.of(it.name()).profile())
-                            && Name.of(it.name()).withoutProfile().startsWith(prefix))
+                    .filter(it -> build.mayRead(ParsedName.of(it.name()).profile())
+                            && ParsedName.of(it.name()).withoutProfile().startsWith(prefix))
                     .filter(it -> rights.mayRead(it.name())).limit(limit + 1L).toList();
             List<Property> page = found.subList(0, Math.min(found.size(), limit));
             return ask(build, Inquiry.ofUsage(state.revision(), page.stream().map(Property::name))).map(reply -> {
@@ -107,7 +107,7 @@ public record ApplicationReads(Node node, NameRules names) {
     /** Call this after the other parameters were read. */
     private Build build(Call call, String application) {
         String id = call.get("build");
-        Caller.of(call).requireReadBelow(Name.withProfile(application, ""));
+        Caller.of(call).requireReadBelow(ParsedName.withProfile(application, ""));
         call.throwIfInvalid();
         return Members.requireMember(node).applications().builds().stream()
                 .filter(it -> it.application().equals(application) && !it.isUnknown()
@@ -118,12 +118,12 @@ public record ApplicationReads(Node node, NameRules names) {
                         + Checks.printable(application) + " runs. GET /applications lists the running applications"));
     }
 
-    private Uni<Reply.Checked> ask(Build build, Inquiry inquiry) {
-        Question.Check question = new Question.Check(build, inquiry.values(), inquiry);
+    private Uni<FeedResponse.Checked> ask(Build build, Inquiry inquiry) {
+        FeedRequest.Check question = new FeedRequest.Check(build, inquiry.values(), inquiry);
         long timeoutMillis = node.limits().request().toMillis();
         return Responses.onWorker(() -> Members.requireMember(node).applications().ask(question, timeoutMillis))
-                .map(reply -> {
-                    if (reply instanceof Reply.Checked checked) {
+                .map(response -> {
+                    if (response instanceof FeedResponse.Checked checked) {
                         return checked;
                     }
                     throw noAnswer(build);

@@ -18,9 +18,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.PropertyValue;
-import io.quarkiverse.raftconfig.properties.state.Scope;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
@@ -60,7 +60,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         rules.problemsOfNewToken(application, profiles, Members.requireMember(node).applications().builds())
                 .forEach(it -> call.checks().addViolation(it.name(), it.message()));
         String comment = call.checks().comment(body);
-        if (comment != null && !PropertyValue.isUnicode(comment)) {
+        if (comment != null && !PropertyValueRules.isUnicode(comment)) {
             call.checks().addViolation("comment", "must be Unicode text");
         }
         Timeout timeout = call.timeout();
@@ -87,7 +87,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
 
     /** With the secrets that the holder reads although they are not its own. */
     private ObjectNode view(TokenWriter.Created created, Call call) {
-        Scope scope = created.token().scope();
+        TokenScope scope = created.token().scope();
         ObjectNode view = Views.token(created.token()).put("token", created.text());
         if (settings.followersPort() > 0) {
             view.put("follow", follow(call));
@@ -121,7 +121,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         }));
     }
 
-    private ObjectNode view(Token token, AllInstances running) {
+    private ObjectNode view(StoredToken token, AllInstances running) {
         long instances = running.census().builds().values().stream()
                 .mapToLong(it -> it.credentials().getOrDefault(token.id(), 0L)).sum();
         ObjectNode view = Views.token(token).put("instances", instances);
@@ -142,7 +142,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         Timeout timeout = call.timeout();
         call.throwIfInvalid();
         // Somebody may send the token in place of its id.
-        if (!Token.isId(id)) {
+        if (!StoredToken.isId(id)) {
             throw Problem.notFound("This is not the id of a token. GET /applications/" + application + "/tokens lists the ids");
         }
         return caller.audited("withdraw the token " + id + " of " + application,

@@ -20,10 +20,10 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.cluster.MemberAnswers;
@@ -35,10 +35,10 @@ import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
-import io.quarkiverse.raftconfig.runtime.uses.OldValues;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.runtime.uses.StaleValueFinder;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -53,21 +53,21 @@ public final class EffectiveReads {
 
     private final Node node;
     private final NameRules names;
-    private final Usages usages;
-    private final PropertyUses uses;
-    private final OldValues oldValues;
+    private final UsageReporter usageReporter;
+    private final PropertyUsageAnalyzer usageAnalyzer;
+    private final StaleValueFinder staleValueFinder;
     private final LiveParts parts;
-    private final Shadows shadows;
+    private final OverrideResolver overrideResolver;
     private final OtherValues others;
 
-    public EffectiveReads(Node node, ConfigClient client, Usages usages, LiveParts parts, OtherValues others) {
+    public EffectiveReads(Node node, ConfigClient client, UsageReporter usageReporter, LiveParts parts, OtherValues others) {
         this.node = node;
         this.names = client.validator().names();
-        this.usages = usages;
-        this.uses = usages.uses();
-        this.oldValues = usages.oldValues();
+        this.usageReporter = usageReporter;
+        this.usageAnalyzer = usageReporter.usageAnalyzer();
+        this.staleValueFinder = usageReporter.staleValueFinder();
         this.parts = parts;
-        this.shadows = usages.shadows();
+        this.overrideResolver = usageReporter.overrideResolver();
         this.others = others;
     }
 
@@ -85,9 +85,9 @@ public final class EffectiveReads {
     }
 
     public ObjectNode page(PeerRequest.Effective request) {
-        VisibleState state = node.state().visible();
+        ClientVisibleState state = node.state().visible();
         ObjectNode view = Json.object().put("nodeId", node.status().identity().nodeId().value())
-                .put("revision", state.revision()).put("ordinal", shadows.ordinal());
+                .put("revision", state.revision()).put("ordinal", overrideResolver.ordinal());
         ArrayNode stored = view.putArray("properties");
         ArrayNode declared = view.putArray("notStored");
         SortedMap<String, Property> properties = new TreeMap<>();
@@ -125,7 +125,7 @@ public final class EffectiveReads {
         String after = request.after();
         Predicate<String> isOnPage = name -> name.startsWith(request.prefix()) && (after == null || name.compareTo(after) > 0)
                 && (last == null || name.compareTo(last) <= 0);
-        SortedMap<String, SortedSet<String>> own = oldValues.find(isOnPage);
+        SortedMap<String, SortedSet<String>> own = staleValueFinder.find(isOnPage);
         SortedMap<String, Long> ofFollowers = node.followers().outdated().byName();
         ArrayNode list = view.put("followers", node.followers().total().followers()).putArray("restartPending");
         Stream.concat(own.keySet().stream(), ofFollowers.keySet().stream().filter(isOnPage)).sorted().distinct()
@@ -139,16 +139,17 @@ public final class EffectiveReads {
 
     private ObjectNode view(Property property, boolean environment, List<RejectedValues> rejections) {
         String name = property.name();
-        Shadows.Winner winner = shadows.winner(property, Name.of(name).withoutProfile());
-        boolean tried = shadows.isTried(name);
-        boolean effective = !tried && shadows.sees(property, winner);
-        ObjectNode view = EffectViews.add(Views.property(property, names), usages.of(name), uses.isOfInactiveProfile(name))
+        OverrideResolver.Winner winner = overrideResolver.winner(property, ParsedName.of(name).withoutProfile());
+        boolean tried = overrideResolver.isTried(name);
+        boolean effective = !tried && overrideResolver.sees(property, winner);
+        ObjectNode view = EffectViews
+                .add(Views.property(property, names), usageReporter.of(name), usageAnalyzer.isOfInactiveProfile(name))
                 .put("effective", effective)
                 .put("protected", names.isProtected(name));
         if (effective && addRejections(view, name, rejections)) {
             view.put("effective", false);
         }
-        if (view.has("ignoredBy") && uses.effect(name) == Effect.UNUSED) {
+        if (view.has("ignoredBy") && usageAnalyzer.effect(name) == Effect.UNUSED) {
             view.put("effective", false);
         }
         if (tried) {
@@ -157,10 +158,10 @@ public final class EffectiveReads {
         if (tried || effective || winner.source() == null) {
             // No source overrides it: the application does not use it because its name is protected or has another profile.
             view.putNull("shadowedBy");
-            others.addDeployed(view, Name.of(name).withoutProfile(), environment);
+            others.addDeployed(view, ParsedName.of(name).withoutProfile(), environment);
         } else {
             Views.addShadow(view, winner);
-            others.add((ObjectNode) view.get("shadowedBy"), Name.of(winner.name()).withoutProfile(), environment);
+            others.add((ObjectNode) view.get("shadowedBy"), ParsedName.of(winner.name()).withoutProfile(), environment);
         }
         return view;
     }

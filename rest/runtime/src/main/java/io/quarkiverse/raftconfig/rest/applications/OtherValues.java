@@ -12,23 +12,23 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
 /** Shows the {@link DeployedValues} of the application on this node. */
 public final class OtherValues {
 
     private final DeployedValues deployed;
-    private final Shadows shadows;
+    private final OverrideResolver overrideResolver;
     private final boolean areShown;
     private final Predicate<String> isEncrypted;
 
-    public OtherValues(Usages usages, ConfigClient client, ConsoleSettings settings) {
+    public OtherValues(UsageReporter usageReporter, ConfigClient client, ConsoleSettings settings) {
         this.isEncrypted = name -> client.state().encryptedWith(settings.profiles()).test(name);
-        this.deployed = new DeployedValues(usages);
-        this.shadows = usages.shadows();
+        this.deployed = new DeployedValues(usageReporter);
+        this.overrideResolver = usageReporter.overrideResolver();
         this.areShown = settings.otherValues();
     }
 
@@ -52,24 +52,24 @@ public final class OtherValues {
      */
     void add(ObjectNode view, String name, boolean environment) {
         if (areShown && deployed.isKnown(name)) {
-            add(view, name, shadows.value(name), environment);
+            add(view, name, overrideResolver.value(name), environment);
         }
     }
 
     /** Adds to a stored property what the application would get without it. */
     void addDeployed(ObjectNode property, String name, boolean environment) {
         if (areShown && deployed.isKnown(name)) {
-            add(property.putObject("deployed"), name, shadows.deployedValue(name), environment);
+            add(property.putObject("deployed"), name, overrideResolver.deployedValue(name), environment);
         }
     }
 
-    private void add(ObjectNode view, String name, Shadows.@Nullable Value found, boolean environment) {
-        Shadows.Value value = deployed.orDefault(name, found);
+    private void add(ObjectNode view, String name, OverrideResolver.@Nullable Value found, boolean environment) {
+        OverrideResolver.Value value = deployed.orDefault(name, found);
         if (value == null) {
             view.putNull("value").putNull("source");
             return;
         }
-        Shadows.Winner winner = value.winner();
+        OverrideResolver.Winner winner = value.winner();
         view.put("source", winner.source()).put("ordinal", winner.ordinal());
         if (winner.isReplicated()) {
             // From a property with a profile in front, or from another form of a list, which has its own place in the responses.

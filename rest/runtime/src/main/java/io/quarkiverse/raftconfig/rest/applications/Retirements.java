@@ -14,11 +14,11 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -71,7 +71,7 @@ public record Retirements(Node node, ConfigClient client, WriteResponses writeRe
         });
     }
 
-    private Uni<ResponseBuilder> write(WriteRequest request, String application, VisibleState state) {
+    private Uni<ResponseBuilder> write(WriteRequest request, String application, ClientVisibleState state) {
         if (request.matchedRevision() >= 0 && request.matchedRevision() != state.revision()) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }
@@ -87,9 +87,9 @@ public record Retirements(Node node, ConfigClient client, WriteResponses writeRe
                 });
     }
 
-    private ObjectNode view(String application, VisibleState state, WriteRequest request) {
+    private ObjectNode view(String application, ClientVisibleState state, WriteRequest request) {
         NameRules names = client.validator().names();
-        String prefix = Name.withProfile(application, "");
+        String prefix = ParsedName.withProfile(application, "");
         ObjectNode view = Json.object().put("application", application);
         ArrayNode changes = view.putArray("changes");
         state.table().after(prefix, null)

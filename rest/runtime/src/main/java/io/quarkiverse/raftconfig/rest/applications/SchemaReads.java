@@ -12,16 +12,16 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.smallrye.mutiny.Uni;
 
 /** Lists what a build of an application declares: which values are allowed, and which class declares them. */
-public record SchemaReads(Usages usages, DeclaredValues values) {
+public record SchemaReads(UsageReporter usageReporter, DeclaredValues values) {
     /** Of the application on this node. */
     public Uni<ResponseBuilder> read(Call call) {
         Caller.of(call).requireAny();
         call.throwIfInvalid();
-        return Uni.createFrom().item(Responses.ok(view(usages.schema().fingerprint(), usages.describe(values))));
+        return Uni.createFrom().item(Responses.ok(view(usageReporter.schema().fingerprint(), usageReporter.describe(values))));
     }
 
     static ObjectNode view(String fingerprint, Description description) {

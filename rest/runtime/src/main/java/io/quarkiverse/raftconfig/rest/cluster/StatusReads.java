@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.Degradation;
 import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.secrets.Encryption;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -35,7 +35,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
-import io.quarkiverse.raftconfig.runtime.uses.OldValues;
+import io.quarkiverse.raftconfig.runtime.uses.StaleValueFinder;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -45,21 +45,21 @@ public final class StatusReads {
 
     private final Node node;
     private final Schema schema;
-    private final OldValues oldValues;
+    private final StaleValueFinder staleValueFinder;
     private final LiveParts parts;
-    private final Encryption encryption;
+    private final SecretEncryption encryption;
     private final long stateBytesMax;
     private final ExtensionVersion version;
     private final DiskSpace disk;
     private final ConsoleSettings settings;
 
-    public StatusReads(Node node, Schema schema, OldValues oldValues, LiveParts parts, ConfigClient client,
+    public StatusReads(Node node, Schema schema, StaleValueFinder staleValueFinder, LiveParts parts, ConfigClient client,
             ExtensionVersion version,
             DiskSpace disk, ConsoleSettings settings) {
         this.node = node;
         this.schema = schema;
         this.encryption = client.validator().encryption();
-        this.oldValues = oldValues;
+        this.staleValueFinder = staleValueFinder;
         this.parts = parts;
         this.stateBytesMax = client.validator().limits().store().bytes();
         this.version = version;
@@ -105,7 +105,7 @@ public final class StatusReads {
                 .put("version", version.text())
                 .put("featureLevel", status.featureLevel())
                 .put("schema", schema.fingerprint())
-                .put("restartPending", oldValues.find(name -> true).size())
+                .put("restartPending", staleValueFinder.find(name -> true).size())
                 .put("caughtUp", status.caughtUp())
                 .put("reachableVoters", 0)
                 .put("stopping", status.stopping())
@@ -129,7 +129,7 @@ public final class StatusReads {
         if (status instanceof FollowerStatus follower) {
             view.put("ageMillis", follower.ageMillis());
         }
-        Frame.Report followers = node.followers().total();
+        FeedFrame.Report followers = node.followers().total();
         view.putObject("followers").put("count", followers.followers())
                 .put("lowestRevision", followers.followers() == 0 ? null : followers.lowestRevision())
                 .put("restartPending", node.followers().outdated().instances());

@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /** Finds the properties in a ConfigMap of Kubernetes. Each entry of its data is a property, or a whole file. */
@@ -89,7 +89,7 @@ final class ConfigMap {
         FileValues fileValues = values.ofSameSize();
         format.read(text, fileValues);
         fileValues.byName()
-                .forEach((property, value) -> values.add(profile == null ? property : Name.withProfile(profile, property),
+                .forEach((property, value) -> values.add(profile == null ? property : ParsedName.withProfile(profile, property),
                         value));
         return true;
     }

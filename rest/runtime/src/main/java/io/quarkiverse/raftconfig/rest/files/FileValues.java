@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
@@ -78,7 +78,7 @@ public final class FileValues {
     }
 
     private void keep(String name, @Nullable String value) {
-        Name parsed = Name.of(name);
+        ParsedName parsed = ParsedName.of(name);
         String profiles = parsed.profile();
         if (profiles == null || !profiles.contains(",")) {
             put(byName, name, value);
@@ -86,7 +86,7 @@ public final class FileValues {
         }
         for (String profile : profiles.split(",", -1)) {
             if (!profile.isBlank()) {
-                put(ofSeveralProfiles, Name.withProfile(profile.strip(), parsed.withoutProfile()), value);
+                put(ofSeveralProfiles, ParsedName.withProfile(profile.strip(), parsed.withoutProfile()), value);
             }
         }
     }

@@ -14,7 +14,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.name.Flags;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -87,7 +87,7 @@ public final class FlagdFile {
                 values.add(origin.name(), origin.value());
             } else {
                 // The store rejects expressions, and JSON has another way to write a dollar.
-                values.add(origin == null ? Flags.PREFIX + entry.getKey() : origin.name(),
+                values.add(origin == null ? FeatureFlags.PREFIX + entry.getKey() : origin.name(),
                         flag.toString().replace("${", "\\u0024{"));
             }
         });
@@ -123,7 +123,7 @@ public final class FlagdFile {
     /** With the metadata of the file, and the evaluators that the flag uses. */
     private ObjectNode whole(String key, JsonNode written) {
         if (!isFlag(written)) {
-            throw Problem.invalid(Checks.printable(Flags.PREFIX + key), "must have a state and variants");
+            throw Problem.invalid(Checks.printable(FeatureFlags.PREFIX + key), "must have a state and variants");
         }
         ObjectNode flag = written.deepCopy();
         root.path(METADATA).properties().forEach(it -> objectIn(flag, METADATA).putIfAbsent(it.getKey(), it.getValue()));
@@ -142,7 +142,7 @@ public final class FlagdFile {
     /**
      * The export of those {@code properties} that are flags. A comment names the others.
      *
-     * @param properties below {@link Flags#PREFIX}, without profiles
+     * @param properties below {@link FeatureFlags#PREFIX}, without profiles
      * @param secret true for the names of secrets
      */
     public static FlagdFile of(Collection<Property> properties, Predicate<String> secret) {
@@ -151,11 +151,11 @@ public final class FlagdFile {
         List<String> leftOut = new ArrayList<>();
         for (Property property : properties) {
             ObjectNode flag = secret.test(property.name()) ? null : asFlag(property.value());
-            if (flag == null || file.origins.put(Flags.keyOf(property.name()), property) != null) {
+            if (flag == null || file.origins.put(FeatureFlags.keyOf(property.name()), property) != null) {
                 leftOut.add(property.name());
             }
             if (flag != null) {
-                file.flags().set(Flags.keyOf(property.name()), file.withSharedEvaluators(flag));
+                file.flags().set(FeatureFlags.keyOf(property.name()), file.withSharedEvaluators(flag));
             }
         }
         if (!leftOut.isEmpty()) {
@@ -167,8 +167,8 @@ public final class FlagdFile {
 
     /** Null if {@code value} is not a flag. */
     private static @Nullable ObjectNode asFlag(String value) {
-        Boolean isOn = Flags.isOn(value);
-        Integer share = Flags.share(value);
+        Boolean isOn = FeatureFlags.isOn(value);
+        Integer share = FeatureFlags.share(value);
         if (isOn == null && share == null) {
             try {
                 ObjectNode flag = JsonTree.read(value, true, Integer.MAX_VALUE);
@@ -179,12 +179,13 @@ public final class FlagdFile {
         }
         ObjectNode flag = Json.object().put("state", "ENABLED");
         flag.putObject("variants").put("on", true).put("off", false);
-        flag.put("defaultVariant", Boolean.TRUE.equals(isOn) || (share != null && share == Flags.EVERYBODY) ? "on" : "off");
+        flag.put("defaultVariant",
+                Boolean.TRUE.equals(isOn) || (share != null && share == FeatureFlags.EVERYBODY) ? "on" : "off");
         if (share != null) {
             int unit = share % 100 == 0 ? 100 : 1;
             ArrayNode shares = flag.putObject("targeting").putArray("fractional");
             shares.addArray().add("on").add(share / unit);
-            shares.addArray().add("off").add((Flags.EVERYBODY - share) / unit);
+            shares.addArray().add("off").add((FeatureFlags.EVERYBODY - share) / unit);
         }
         return flag;
     }

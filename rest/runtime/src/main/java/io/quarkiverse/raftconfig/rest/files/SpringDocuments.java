@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
@@ -61,7 +61,7 @@ final class SpringDocuments {
         }
         Map<String, @Nullable String> withOwnProfile = removeWithOwnProfile(document, condition.profiles());
         condition.profiles().forEach(profile -> document.forEach((name, value) -> {
-            String withProfile = Name.withProfile(profile, name);
+            String withProfile = ParsedName.withProfile(profile, name);
             add.accept(withProfile, value);
             if (condition.yieldsToLater() && !withOwnProfile.containsKey(withProfile)) {
                 overridable.computeIfAbsent(setting(name), it -> new HashMap<>())
@@ -86,23 +86,24 @@ final class SpringDocuments {
             Set<String> profiles) {
         Map<String, @Nullable String> found = new LinkedHashMap<>();
         document.forEach((name, value) -> {
-            String own = Name.of(name).profile();
+            String own = ParsedName.of(name).profile();
             if (own != null) {
                 if (!OR.splitAsStream(own).map(String::strip).allMatch(profiles::contains)) {
                     throw Problem.invalid(Checks.printable(name),
                             "has a profile that its document does not have. Move it to a document without a condition");
                 }
                 OR.splitAsStream(own)
-                        .forEach(it -> found.put(Name.withProfile(it.strip(), Name.of(name).withoutProfile()), value));
+                        .forEach(it -> found.put(ParsedName.withProfile(it.strip(), ParsedName.of(name).withoutProfile()),
+                                value));
             }
         });
-        document.keySet().removeIf(it -> Name.of(it).profile() != null);
+        document.keySet().removeIf(it -> ParsedName.of(it).profile() != null);
         return found;
     }
 
     /** Spring overrides a list as a whole. */
     private static String setting(String name) {
-        List<String> lists = Name.of(name).listsAround();
+        List<String> lists = ParsedName.of(name).listsAround();
         return lists.isEmpty() ? name : lists.get(0);
     }
 
@@ -116,7 +117,7 @@ final class SpringDocuments {
             if (value == null || value.isBlank() || !name.regionMatches(true, 0, "spring.", 0, "spring.".length())) {
                 continue;
             }
-            String bare = Name.of(name).bare();
+            String bare = ParsedName.of(name).bare();
             if (PROFILES.matcher(bare).matches() || PROFILES_BEFORE_2_4.matcher(bare).matches()) {
                 OR.splitAsStream(value).forEach(it -> profiles.add(profile(name, it.strip())));
                 yieldsToLater |= bare.startsWith(CONDITION);

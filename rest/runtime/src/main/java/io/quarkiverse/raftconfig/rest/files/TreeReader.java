@@ -16,7 +16,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -163,7 +163,7 @@ final class TreeReader {
 
     /** A key with a dot is one segment of the name, and gets quotes. The key {@code ~} sets the value of the parent itself. */
     private static String below(String name, @Nullable String key) {
-        String part = key == null ? "" : Name.segment(key);
+        String part = key == null ? "" : ParsedName.segment(key);
         return part.isEmpty() ? name : name.isEmpty() ? part : name + "." + part;
     }
 

@@ -15,9 +15,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.name.Name.Kind;
-import io.quarkiverse.raftconfig.properties.name.Name.Segment;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.ParsedName.Kind;
+import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 
 /**
  * Builds the tree of a YAML file from properties. {@link TreeReader} and Quarkus read the same names from it:
@@ -40,7 +40,7 @@ final class TreeWriter {
 
     /** @param value null for a secret */
     void add(String name, @Nullable String value) {
-        Name parsed = Name.of(name);
+        ParsedName parsed = ParsedName.of(name);
         String profile = parsed.profile();
         TreeWriter at = profile == null ? this : member("%" + profile);
         List<Segment> segments = parsed.segments();
@@ -104,7 +104,7 @@ final class TreeWriter {
             tuples.add(new NodeTuple(key(key), node()));
         }
         if (!isList()) {
-            String name = Name.segment(key);
+            String name = ParsedName.segment(key);
             elements.forEach((index, element) -> element.addTo(tuples, name + "[" + index + "]"));
         }
     }

@@ -16,7 +16,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
@@ -137,7 +137,7 @@ public final class Call {
                 checks.addViolation("application", "must not be sent with a name that has a profile, such as "
                         + Checks.printable(name) + ". Leave out the profile");
             }
-            return Name.withProfile(application, name);
+            return ParsedName.withProfile(application, name);
         };
     }
 

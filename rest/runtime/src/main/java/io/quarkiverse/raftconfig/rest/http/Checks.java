@@ -15,7 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** Collects the violations in one request, so that the client gets them together. */
@@ -80,7 +80,7 @@ public final class Checks {
     }
 
     public void application(String name) {
-        if (!Scope.isPossibleApplication(name)) {
+        if (!TokenScope.isPossibleApplication(name)) {
             addViolation("application", "must have " + PropertyName.APPLICATION_FORM + ", and not be prod, dev or test");
         }
     }

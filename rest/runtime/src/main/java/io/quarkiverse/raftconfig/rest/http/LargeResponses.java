@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
-import io.quarkiverse.raftconfig.rest.generation.HttpInsides;
+import io.quarkiverse.raftconfig.rest.compat.HttpInternals;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Context;
@@ -107,7 +107,7 @@ final class LargeResponses {
 
         private void closeIfStuck() {
             if (written == writtenBefore) {
-                HttpInsides.disconnect(request);
+                HttpInternals.disconnect(request);
                 end.complete(null);
             }
             writtenBefore = written;

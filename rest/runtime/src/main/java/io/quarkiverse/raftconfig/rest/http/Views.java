@@ -13,13 +13,13 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Token;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.writes.ImportDrift;
 
 /** The JSON of properties and revisions. */
@@ -57,7 +57,7 @@ public final class Views {
     }
 
     /** Adds what the application uses instead of the property in {@code view}, without its value. */
-    public static void addShadow(ObjectNode view, Shadows.Winner winner) {
+    public static void addShadow(ObjectNode view, OverrideResolver.Winner winner) {
         view.putObject("shadowedBy").put("source", winner.source()).put("ordinal", winner.ordinal()).put("name", winner.name());
     }
 
@@ -133,7 +133,7 @@ public final class Views {
     }
 
     /** What waits for approval, compared with the present values in {@code state}. */
-    public static ObjectNode proposal(Proposal proposal, VisibleState state, NameRules rules) {
+    public static ObjectNode proposal(Proposal proposal, ClientVisibleState state, NameRules rules) {
         Proposal.Options options = proposal.options();
         ObjectNode view = Json.object().put("revision", proposal.revision()).put("by", proposal.by())
                 .put("at", proposal.at().toString()).put("comment", proposal.comment()).put("trial", options.trial())
@@ -208,7 +208,7 @@ public final class Views {
     }
 
     /** Without the token itself, which the store does not have. */
-    public static ObjectNode token(Token token) {
+    public static ObjectNode token(StoredToken token) {
         ObjectNode view = Json.object().put("id", token.id()).put("application", token.scope().application());
         token.scope().profiles().forEach(view.putArray("profiles")::add);
         view.put("readsSharedSecrets", token.scope().readsSharedSecrets()).put("revision", token.revision())

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -74,7 +74,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
      */
     @Nullable
     String missingProfile(Set<String> names, List<Build> running) {
-        Set<String> inFile = names.stream().flatMap(it -> Stream.ofNullable(Name.of(it).profile()))
+        Set<String> inFile = names.stream().flatMap(it -> Stream.ofNullable(ParsedName.of(it).profile()))
                 .filter(it -> !it.equals(application)).collect(Collectors.toSet());
         return !namesProfiles || inFile.isEmpty() ? null
                 : profiles.stream().filter(it -> !inFile.contains(it) && !it.equals(application))
@@ -110,7 +110,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
 
     /** @param name or a prefix, as the file has it */
     String stored(String name) {
-        return application == null ? name : Name.withProfile(application, name);
+        return application == null ? name : ParsedName.withProfile(application, name);
     }
 
     /**
@@ -125,7 +125,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
         }
         SortedMap<String, @Nullable String> stored = new TreeMap<>();
         values.forEach((name, value) -> {
-            String profile = Name.of(name).profile();
+            String profile = ParsedName.of(name).profile();
             // An invalid name stays, so that the import reports it.
             if (profile == null || !PropertyName.isProfile(profile)) {
                 stored.put(stored(name), value);
@@ -136,7 +136,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
         active.add(application);
         for (String profile : active) {
             for (Map.Entry<String, @Nullable String> entry : values.entrySet()) {
-                Name name = Name.of(entry.getKey());
+                ParsedName name = ParsedName.of(entry.getKey());
                 if (profile.equals(name.profile())) {
                     String own = stored(name.withoutProfile());
                     if (entry.getValue() != null || !stored.containsKey(own) || isSecret.test(own)) {
@@ -151,7 +151,8 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
     /** As in Quarkus, a profile also has the values of the parent that the file gives it. */
     private static void addWithParents(String profile, Map<String, @Nullable String> values, List<String> active) {
         List<String> line = new ArrayList<>();
-        for (String next = profile; next != null && !line.contains(next); next = values.get(Name.withProfile(next, PARENT))) {
+        for (String next = profile; next != null
+                && !line.contains(next); next = values.get(ParsedName.withProfile(next, PARENT))) {
             line.add(0, next);
         }
         line.stream().filter(it -> it.equals(profile) || !active.contains(it)).forEach(active::add);

@@ -21,14 +21,14 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.Writer;
@@ -113,10 +113,10 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
 
     /** Removes the names {@code drifted} from {@code differences}, with the rest of their lists. Returns that rest. */
     private static List<Violation> leaveOutDrift(Set<String> drifted, List<Change> differences) {
-        Set<String> roots = drifted.stream().map(it -> Name.of(it).root()).collect(Collectors.toSet());
+        Set<String> roots = drifted.stream().map(it -> ParsedName.of(it).root()).collect(Collectors.toSet());
         differences.removeIf(it -> drifted.contains(it.name()));
         List<Violation> reasons = new ArrayList<>();
-        leaveOut(differences.stream().filter(it -> roots.contains(Name.of(it.name()).root())).toList(), OF_DRIFTED_LIST,
+        leaveOut(differences.stream().filter(it -> roots.contains(ParsedName.of(it.name()).root())).toList(), OF_DRIFTED_LIST,
                 differences, reasons);
         return reasons;
     }
@@ -130,7 +130,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         }
         // A list is imported completely or not at all. Otherwise it would be a mix of the old and the new one.
         Set<String> kept = new HashSet<>();
-        refused.keySet().forEach(it -> kept.addAll(Name.of(it.name()).listsAround()));
+        refused.keySet().forEach(it -> kept.addAll(ParsedName.of(it.name()).listsAround()));
         changes.stream().filter(it -> isOf(kept, it.name()))
                 .forEach(it -> reasons.add(new Violation(Checks.printable(it.name()), OF_KEPT_LIST)));
         changes.removeIf(it -> isOf(kept, it.name()));
@@ -142,13 +142,14 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
      * Leaves out an element of a list or map if a part of it is left out, and whatever else would keep the application from
      * starting.
      */
-    FileChanges withoutHalves(ConfigClient client, PropertyUses uses) {
+    FileChanges withoutHalves(ConfigClient client, PropertyUsageAnalyzer usageAnalyzer) {
         ApplicationChecks values = client.validator().values();
         Writer writer = client.writer();
         List<Change> whole = new ArrayList<>(changes);
         List<Violation> reasons = new ArrayList<>(skipped);
-        skipped.forEach(it -> leaveOutWith(it.name(), values.elementAround(it.name()), !uses.isOfInactiveProfile(it.name()),
-                whole, reasons));
+        skipped.forEach(
+                it -> leaveOutWith(it.name(), values.elementAround(it.name()), !usageAnalyzer.isOfInactiveProfile(it.name()),
+                        whole, reasons));
 
         List<Violation> problems = writer.problemsOfNextStart(whole);
         while (!problems.isEmpty()) {
@@ -165,7 +166,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
                     continue;
                 }
                 while (!part.isEmpty() && below(part, present).isEmpty()) {
-                    part = Name.of(part).around();
+                    part = ParsedName.of(part).around();
                 }
                 leaveOut(below(part, whole), "belongs together with " + problem.name() + ", which is missing or can't be "
                         + "imported", whole, reasons);
@@ -183,9 +184,9 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
                 reasons.put(problem.name(), problem.message());
                 continue;
             }
-            String part = Name.of(problem.name()).withoutProfile();
+            String part = ParsedName.of(problem.name()).withoutProfile();
             while (!part.isEmpty() && below(part, changes).isEmpty()) {
-                part = Name.of(part).around();
+                part = ParsedName.of(part).around();
             }
             if (!part.isEmpty()) {
                 below(part, changes).forEach(it -> reasons.putIfAbsent(it.name(),
@@ -227,11 +228,11 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
      */
     private static void leaveOutWith(String skipped, String element, boolean isActive, List<Change> changes,
             List<Violation> reasons) {
-        String profile = Name.of(skipped).profile();
-        String plain = Name.of(skipped).withoutProfile();
+        String profile = ParsedName.of(skipped).profile();
+        String plain = ParsedName.of(skipped).withoutProfile();
         if (!element.equals(plain)) {
             leaveOut(below(element, changes).stream()
-                    .filter(it -> isActive || Objects.equals(Name.of(it.name()).profile(), profile)).toList(),
+                    .filter(it -> isActive || Objects.equals(ParsedName.of(it.name()).profile(), profile)).toList(),
                     "belongs together with " + skipped + ", which can't be imported", changes, reasons);
         } else if (profile != null && isActive) {
             leaveOut(changes.stream().filter(it -> it.name().equals(plain)).toList(),
@@ -259,11 +260,11 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
     }
 
     private static List<Change> below(String part, List<Change> changes) {
-        return changes.stream().filter(it -> Name.isBelow(part, Name.of(it.name()).withoutProfile())).toList();
+        return changes.stream().filter(it -> ParsedName.isBelow(part, ParsedName.of(it.name()).withoutProfile())).toList();
     }
 
     private static boolean isOf(Set<String> lists, String name) {
-        return Name.of(name).listsAround().stream().anyMatch(lists::contains);
+        return ParsedName.of(name).listsAround().stream().anyMatch(lists::contains);
     }
 
     private static Change removal(String name) {

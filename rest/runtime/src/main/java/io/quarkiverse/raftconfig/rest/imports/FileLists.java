@@ -8,8 +8,8 @@ import java.util.SortedMap;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.name.Name.Segment;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 
 /**
@@ -32,13 +32,14 @@ final class FileLists {
         this.values = values;
         this.now = now;
         this.secrets = secrets;
-        values.keySet().forEach(name -> Name.of(name).indexes().forEach(index -> elements.add(index.upToHere())));
-        values.keySet().forEach(name -> Name.of(name).indexes().stream().filter(it -> isWhole(it.before())).forEach(index -> {
-            lists.add(index.before());
-            if (isLast(index)) {
-                listsOfTexts.add(index.before());
-            }
-        }));
+        values.keySet().forEach(name -> ParsedName.of(name).indexes().forEach(index -> elements.add(index.upToHere())));
+        values.keySet()
+                .forEach(name -> ParsedName.of(name).indexes().stream().filter(it -> isWhole(it.before())).forEach(index -> {
+                    lists.add(index.before());
+                    if (isLast(index)) {
+                        listsOfTexts.add(index.before());
+                    }
+                }));
     }
 
     private boolean isWhole(String list) {
@@ -47,7 +48,7 @@ final class FileLists {
 
     /** The names of single elements in the file whose list the store has as one value. The rest of the list would be lost. */
     List<String> partsOfTexts() {
-        return values.keySet().stream().filter(name -> values.get(name) != null && Name.of(name).listsAround().stream()
+        return values.keySet().stream().filter(name -> values.get(name) != null && ParsedName.of(name).listsAround().stream()
                 .anyMatch(list -> !isWhole(list) && values.get(list) == null && now.get(list).isPresent())).toList();
     }
 
@@ -67,12 +68,12 @@ final class FileLists {
     }
 
     private boolean isOfList(String name) {
-        return Name.of(name).indexes().stream().anyMatch(index -> lists.contains(index.before()) || isInOtherForm(index));
+        return ParsedName.of(name).indexes().stream().anyMatch(index -> lists.contains(index.before()) || isInOtherForm(index));
     }
 
     /** Whether it belongs to an element that the file does not have, although it has the list. */
     private boolean isGone(String name) {
-        return Name.of(name).indexes().stream()
+        return ParsedName.of(name).indexes().stream()
                 .anyMatch(index -> isInOtherForm(index)
                         || (lists.contains(index.before()) && !elements.contains(index.upToHere())));
     }
@@ -84,11 +85,11 @@ final class FileLists {
     /** The secrets without a value in the file, in lists of which the import changes or removes the names {@code changed}. */
     List<String> unclearSecrets(Collection<String> changed) {
         Set<String> changedLists = new HashSet<>();
-        changed.stream().filter(name -> !secrets.isSecret(name)).map(name -> Name.of(name).listsAround())
+        changed.stream().filter(name -> !secrets.isSecret(name)).map(name -> ParsedName.of(name).listsAround())
                 .forEach(changedLists::addAll);
         return now.properties().keySet().stream()
                 .filter(name -> secrets.isSecret(name) && values.get(name) == null && !isGone(name))
-                .filter(name -> Name.of(name).listsAround().stream()
+                .filter(name -> ParsedName.of(name).listsAround().stream()
                         .anyMatch(list -> lists.contains(list) && changedLists.contains(list)))
                 .toList();
     }

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.rest.http.Views;
@@ -59,8 +59,8 @@ record FileSecrets(ConfigTable now, NameRules names, Map<String, @Nullable Strin
     void removeStored(List<Change> differences) {
         Predicate<Change> isStored = it -> it.value() != null && isSecret(it.name()) && now.get(it.name()).isPresent();
         Set<String> changedLists = differences.stream().filter(isStored.negate())
-                .flatMap(it -> Name.of(it.name()).listsAround().stream()).collect(Collectors.toSet());
-        differences.removeIf(isStored.and(it -> Collections.disjoint(changedLists, Name.of(it.name()).listsAround())));
+                .flatMap(it -> ParsedName.of(it.name()).listsAround().stream()).collect(Collectors.toSet());
+        differences.removeIf(isStored.and(it -> Collections.disjoint(changedLists, ParsedName.of(it.name()).listsAround())));
     }
 
     /** The secrets among the names of a file that the store could have, but lacks even after {@code changes}. */

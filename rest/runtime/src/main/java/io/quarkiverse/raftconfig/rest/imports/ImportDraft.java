@@ -14,12 +14,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.DriftSearch;
 import io.quarkiverse.raftconfig.writes.FlagChecks;
 import io.quarkiverse.raftconfig.writes.ImportDrift;
@@ -45,8 +45,8 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
      * @param revision of {@code state} that the file is based on
      * @param rejected by name, why another application rejects a change
      */
-    static ImportDraft of(PropertyFiles.Import file, VisibleState state, long revision, ConfigClient client,
-            PropertyUses uses, Map<String, String> rejected) {
+    static ImportDraft of(PropertyFiles.Import file, ClientVisibleState state, long revision, ConfigClient client,
+            PropertyUsageAnalyzer usageAnalyzer, Map<String, String> rejected) {
         ImportOptions options = file.options();
         WriteValidator validator = client.validator();
         // As in an export, so temporary values count as different only if the file changes what stays after them.
@@ -75,7 +75,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
             }
             return options.keepsDrift() ? kept.stream().map(ImportDrift::name).collect(Collectors.toSet()) : Set.of();
         });
-        FileChanges found = options.skipsRefused() ? possible.withoutHalves(client, uses) : possible;
+        FileChanges found = options.skipsRefused() ? possible.withoutHalves(client, usageAnalyzer) : possible;
         found.requireValues(file, secrets);
         List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), found.changes(),
                 validator);
@@ -98,7 +98,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
     }
 
     /** A dry run ignores that a change needs a trial, unless it is to show what is left out. */
-    private static Function<Change, @Nullable String> untried(PropertyFiles.Import file, VisibleState state,
+    private static Function<Change, @Nullable String> untried(PropertyFiles.Import file, ClientVisibleState state,
             WriteValidator validator) {
         WriteRequest request = file.request();
         Write empty = request.write(ImportWrite.KIND, request.transaction(null, List.of()));

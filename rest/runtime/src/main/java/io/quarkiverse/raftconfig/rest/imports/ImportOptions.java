@@ -5,10 +5,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.name.Flags;
-import io.quarkiverse.raftconfig.properties.name.LogLevel;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
+import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
@@ -81,17 +81,17 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
 
     /** As for rights, the prefix ends where a segment does: a replace of {@code shop} must not remove {@code shopping.x}. */
     boolean covers(String name) {
-        return Name.isBelow(prefix, name);
+        return ParsedName.isBelow(prefix, name);
     }
 
     /** Whether {@code stored} may be removed if the file lacks it. A flagd file has no lists, and no values but flags. */
     boolean mayRemove(Property stored) {
-        return !isOfFlags || (replaces && Flags.isValue(stored.value()));
+        return !isOfFlags || (replaces && FeatureFlags.isValue(stored.value()));
     }
 
     /** Whether {@code name} is left as it is, whatever the file has. */
     boolean ignores(String name, NameRules names) {
         return keepsLogLevels
-                && (LogLevel.isSetBy(name) || LogLevel.withQuotes(name) != null || names.isOfLogging(name));
+                && (LogLevelNames.isSetBy(name) || LogLevelNames.withQuotes(name) != null || names.isOfLogging(name));
     }
 }

@@ -15,7 +15,7 @@ import jakarta.ws.rs.core.Response;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -123,8 +123,8 @@ public final class ImportText {
             notes.add("hides " + hidden.path("name").asText()
                     + (hidden.has("masked") ? "" : ": " + quoted(hidden.path("value"))));
         }
-        String plain = Name.of(name).withoutProfile();
-        if (change.at("/remaining/elements").valueStream().anyMatch(it -> Name.isBelow(it.asText(), plain))) {
+        String plain = ParsedName.of(name).withoutProfile();
+        if (change.at("/remaining/elements").valueStream().anyMatch(it -> ParsedName.isBelow(it.asText(), plain))) {
             notes.add("but the deployed element stays");
         }
         if (change.has("didYouMean")) {

@@ -30,14 +30,14 @@ import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.properties.name.Flags;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.access.Selection;
@@ -57,8 +57,8 @@ import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUses;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.ImportWrite;
 import io.quarkiverse.raftconfig.writes.Write;
@@ -78,19 +78,20 @@ public final class PropertyFiles {
     private final WriteResponses writeResponses;
     private final ConfigClient client;
     private final NameRules names;
-    private final Shadows shadows;
-    private final PropertyUses uses;
+    private final OverrideResolver overrideResolver;
+    private final PropertyUsageAnalyzer usageAnalyzer;
     private final Supplier<Collection<Build>> builds;
 
     /** @param builds that run, as far as this node knows them */
-    public PropertyFiles(Responses responses, WriteResponses writeResponses, ConfigClient client, Shadows shadows,
-            PropertyUses uses, Supplier<Collection<Build>> builds) {
+    public PropertyFiles(Responses responses, WriteResponses writeResponses, ConfigClient client,
+            OverrideResolver overrideResolver,
+            PropertyUsageAnalyzer usageAnalyzer, Supplier<Collection<Build>> builds) {
         this.responses = responses;
         this.writeResponses = writeResponses;
         this.client = client;
         this.names = client.validator().names();
-        this.shadows = shadows;
-        this.uses = uses;
+        this.overrideResolver = overrideResolver;
+        this.usageAnalyzer = usageAnalyzer;
         this.builds = builds;
     }
 
@@ -129,20 +130,21 @@ public final class PropertyFiles {
     /** The parameter {@code prefix}. A flagd file has only flags. */
     static String prefix(Call call, boolean isOfFlags) {
         String prefix = call.prefix();
-        if (!isOfFlags || prefix.startsWith(Flags.PREFIX)) {
+        if (!isOfFlags || prefix.startsWith(FeatureFlags.PREFIX)) {
             return prefix;
-        } else if (!prefix.isEmpty() && !Flags.PREFIX.equals(prefix + ".")) {
-            call.checks().addViolation("prefix", "must begin with " + Flags.PREFIX + " for format=flagd. For the flags of one "
-                    + "application, use the parameter application");
+        } else if (!prefix.isEmpty() && !FeatureFlags.PREFIX.equals(prefix + ".")) {
+            call.checks().addViolation("prefix",
+                    "must begin with " + FeatureFlags.PREFIX + " for format=flagd. For the flags of one "
+                            + "application, use the parameter application");
         }
-        return Flags.PREFIX;
+        return FeatureFlags.PREFIX;
     }
 
     /** With the names that they have in the file. */
     private List<Property> exported(ConfigTable table, ApplicationFile application, String prefix,
             Predicate<String> isSelected) {
         // A list can be stored in two forms, of which the newer counts. An import would make both equally new.
-        Set<String> former = shadows.inFormerForm(table.properties());
+        Set<String> former = overrideResolver.inFormerForm(table.properties());
         return table.after(prefix, null).filter(it -> isSelected.test(it.name()) && !former.contains(it.name()))
                 .map(application::inFile).toList();
     }
@@ -191,7 +193,7 @@ public final class PropertyFiles {
         OtherContent.rejectText(text, FileFormat.JSON);
         ApplicationFile application = options.application();
         application.requireOneApplication(application.running(builds.get()));
-        VisibleState state = client.state();
+        ClientVisibleState state = client.state();
         ConfigTable table = state.lastingAt(state.revision());
         FlagdFile stored = FlagdFile.of(exported(table, application, options.prefix(), name -> true),
                 secretsIn(table, application));
@@ -249,7 +251,7 @@ public final class PropertyFiles {
         List<String> different = Stream.concat(imported.keySet().stream(), read.keySet().stream()).distinct().sorted()
                 .filter(it -> !Objects.equals(imported.get(it), read.get(it)) && options.covers(it)
                         && client.validator().canStore(it))
-                .map(it -> Name.of(it).withoutProfile()).toList();
+                .map(it -> ParsedName.of(it).withoutProfile()).toList();
         if (!different.isEmpty()) {
             String profiles = Checks.printable(String.join(",", asRead.profiles()));
             throw Problem.invalid("profile", "is required, because running instances have the profile " + profiles
@@ -277,7 +279,7 @@ public final class PropertyFiles {
                                         + "timeout"));
     }
 
-    private Uni<ResponseBuilder> write(Import file, WriteRequest request, VisibleState state) {
+    private Uni<ResponseBuilder> write(Import file, WriteRequest request, ClientVisibleState state) {
         long seen = request.matchedRevision();
         if (seen > state.revision()) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
@@ -294,11 +296,11 @@ public final class PropertyFiles {
      *
      * @param rejected the reasons so far, by name
      */
-    private Uni<ImportDraft> draft(Import file, VisibleState state, long revision, Map<String, String> rejected) {
+    private Uni<ImportDraft> draft(Import file, ClientVisibleState state, long revision, Map<String, String> rejected) {
         WriteRequest request = file.request();
         ImportDraft draft = request.caller().auditRejection(
                 "import " + PropertyName.shortened(file.values().keySet(), name -> name), request.isDryRun(),
-                () -> ImportDraft.of(file, state, revision, client, uses, rejected));
+                () -> ImportDraft.of(file, state, revision, client, usageAnalyzer, rejected));
         boolean asks = file.options().application().application() != null
                 || draft.found().changes().stream().anyMatch(it -> client.validator().needsConfirmation(it.name()));
         if (!file.options().skipsRefused() || !asks) {
@@ -316,7 +318,7 @@ public final class PropertyFiles {
         FileChanges found = draft.found();
         return client.write(draft.write().with(Write.Option.AFTER_READ))
                 .onFailure(it -> it instanceof Refused && !file.options().skipsRefused()
-                        && found.withoutHalves(client, uses).changes().size() < found.changes().size())
+                        && found.withoutHalves(client, usageAnalyzer).changes().size() < found.changes().size())
                 .transform(refused -> Problem.notImported(false, ((Refused) refused).violations()))
                 .flatMap(completed -> response(completed, draft));
     }
@@ -325,7 +327,7 @@ public final class PropertyFiles {
      * Handles an import whose base revision is no longer in the history. It can only succeed as the repetition of an import
      * that the next revision has made with the same key.
      */
-    private Uni<ResponseBuilder> repeated(Import file, WriteRequest request, VisibleState state) {
+    private Uni<ResponseBuilder> repeated(Import file, WriteRequest request, ClientVisibleState state) {
         long done = request.matchedRevision() + 1;
         if (!client.writer().hasMadeNextRevision(
                 request.write(ImportWrite.KIND, request.transaction(null, List.of()).expecting(request.matchedRevision())))) {

@@ -25,14 +25,14 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.properties.name.Flags;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 
 /**
@@ -41,7 +41,7 @@ import io.quarkiverse.raftconfig.writes.ApplicationChecks;
  * @param build of the application on this node
  * @param caveats of all running builds
  */
-public record EffectViews(Usages usages, ApplicationChecks values, Build build,
+public record EffectViews(UsageReporter usageReporter, ApplicationChecks values, Build build,
         Supplier<SortedMap<Build, Caveats>> caveats) {
 
     private static final String HOW_TO_REPLACE = "The application merges the elements of the store with those that it was deployed "
@@ -68,7 +68,7 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build,
         }
         Usage.Shadow shadow = usage.shadowedBy();
         if (shadow != null) {
-            Views.addShadow(view, new Shadows.Winner(shadow.name(), shadow.source(), shadow.ordinal()));
+            Views.addShadow(view, new OverrideResolver.Winner(shadow.name(), shadow.source(), shadow.ordinal()));
         }
         return view;
     }
@@ -98,15 +98,15 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build,
         /**
          * Adds the usage by the application on this node. If that does not use the name, adds the soonest usage by another.
          *
-         * @param winner as in {@code Usages.of}
+         * @param winner as in {@code UsageReporter.of}
          */
-        public void add(ObjectNode view, String name, Shadows.@Nullable Winner winner) {
+        public void add(ObjectNode view, String name, OverrideResolver.@Nullable Winner winner) {
             SortedMap<Build, Usage> all = new TreeMap<>();
             verdicts.findings(name).forEach((other, finding) -> all.put(other, onAllInstances(other, name, finding.usage())));
             Usage here = values.isOfAnotherApplication(name) ? Usage.UNUSED
-                    : onAllInstances(build, name, usages.of(name, this::after, winner));
+                    : onAllInstances(build, name, usageReporter.of(name, this::after, winner));
             Usage elsewhere = all.values().stream().min(SOONEST).orElse(here);
-            if (usages.uses().isOfInactiveProfile(name)) {
+            if (usageReporter.usageAnalyzer().isOfInactiveProfile(name)) {
                 EffectViews.add(view, elsewhere, all.isEmpty() && verdicts.withProfileOf(name).isEmpty());
             } else {
                 boolean isOnlyElsewhere = !here.isUsed()
@@ -133,18 +133,18 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build,
          */
         void suggestFlag(ObjectNode view, String name, boolean isNew, Rights rights) {
             String similar = null;
-            if (isNew && written.size() <= Flags.SUGGESTED_CHANGES_MAX) {
+            if (isNew && written.size() <= FeatureFlags.SUGGESTED_CHANGES_MAX) {
                 List<Usage> users = verdicts.findings(name).values().stream().map(Finding::usage).filter(Usage::isUsed)
                         .toList();
-                if (usages.schema().isFlag(name) && !usages.uses().isOfInactiveProfile(name)) {
-                    similar = usages.similarFlag(name, after());
+                if (usageReporter.schema().isFlag(name) && !usageReporter.usageAnalyzer().isOfInactiveProfile(name)) {
+                    similar = usageReporter.similarFlag(name, after());
                 } else {
                     similar = users.isEmpty() ? similarStoredFlag(name) : users.get(0).didYouMean();
                 }
             }
             // Applications make their suggestion for each write of a flag.
             Stream.concat(Stream.of(view), view.path("usedBy").valueStream())
-                    .filter(it -> Flags.isName(it.path("didYouMean").asText())
+                    .filter(it -> FeatureFlags.isName(it.path("didYouMean").asText())
                             && it.path("effect").asText().equals(Effect.LIVE.toString()))
                     .forEach(it -> ((ObjectNode) it).remove("didYouMean"));
             if (similar != null && rights.mayRead(similar)) {
@@ -153,14 +153,15 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build,
         }
 
         private @Nullable String similarStoredFlag(String name) {
-            String profile = Flags.profileOf(name);
-            return Flags.nearest(name, after().names().filter(it -> Flags.isName(it) && !it.equals(name))
-                    .filter(it -> it.startsWith(Flags.PREFIX) || it.startsWith(profile + Flags.PREFIX)));
+            String profile = FeatureFlags.profileOf(name);
+            return FeatureFlags.nearest(name, after().names().filter(it -> FeatureFlags.isName(it) && !it.equals(name))
+                    .filter(it -> it.startsWith(FeatureFlags.PREFIX) || it.startsWith(profile + FeatureFlags.PREFIX)));
         }
 
         /** What the application on this node would get for {@code property} after the write. */
-        Shadows.Winner winner(Property property) {
-            return usages.shadows().winnerIn(after(), property, Name.of(property.name()).withoutProfile());
+        OverrideResolver.Winner winner(Property property) {
+            return usageReporter.overrideResolver().winnerIn(after(), property,
+                    ParsedName.of(property.name()).withoutProfile());
         }
 
         List<Build> buildsWithProfileOf(String name) {
@@ -172,9 +173,9 @@ public record EffectViews(Usages usages, ApplicationChecks values, Build build,
             if (after == null) {
                 List<Change> changes = new ArrayList<>();
                 written.forEach((name, property) -> changes.add(new Change(name,
-                        property == null ? null : Views.isSecret(property, usages.names()) ? UNKNOWN : property.value(),
+                        property == null ? null : Views.isSecret(property, usageReporter.names()) ? UNKNOWN : property.value(),
                         Expectation.none())));
-                after = usages.oldValues().after(changes);
+                after = usageReporter.staleValueFinder().after(changes);
             }
             return after;
         }

@@ -8,21 +8,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.runtime.source.Forms;
+import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.OwnProperties;
 
 /** Shows the shared values that an own property hides from its application. */
 record HiddenValues(Node node, NameRules names) {
     private static final int SHOWN_MAX = 20;
     /** The member does not know which names another application declares as maps. */
-    private static final Forms LISTS = new Forms(name -> false, name -> false, name -> false);
+    private static final CollectionSyntax LISTS = new CollectionSyntax(name -> false, name -> false, name -> false);
 
     /**
      * Adds {@code hides}, unless there are none.
@@ -32,7 +32,7 @@ record HiddenValues(Node node, NameRules names) {
      * @param running the builds, as far as they are known
      */
     void add(ObjectNode view, String name, Supplier<HypotheticalState> after, Collection<Build> running, Rights rights) {
-        String application = Name.of(name).profile();
+        String application = ParsedName.of(name).profile();
         if (application == null || !PropertyName.canNameApplication(application)) {
             return;
         }
@@ -40,7 +40,7 @@ record HiddenValues(Node node, NameRules names) {
         List<String> weaker = builds.isEmpty() ? List.of("prod")
                 : builds.stream().flatMap(build -> build.profiles().stream().dropWhile(it -> !it.equals(application)).skip(1))
                         .distinct().toList();
-        VisibleState stored = node.state().visible();
+        ClientVisibleState stored = node.state().visible();
         new OwnProperties(application, weaker, LISTS, names::namesOfSetting).hiddenBy(name, after.get()).stream()
                 .limit(SHOWN_MAX)
                 .forEach(

@@ -21,9 +21,9 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Selection;
@@ -145,7 +145,7 @@ public final class HistoryReads {
         return Responses.ok(view);
     }
 
-    static Problem noSuchRevision(long revision, VisibleState state) {
+    static Problem noSuchRevision(long revision, ClientVisibleState state) {
         if (revision > 0 && revision <= state.revision()) {
             return Problem.notFound("Revision " + revision + " has nothing that the token of this node covers");
         }
@@ -157,7 +157,7 @@ public final class HistoryReads {
      * Adds one page of revisions. If the oldest revisions are dropped between two requests, they are missing from the last
      * page.
      */
-    private void fill(ObjectNode view, VisibleState state, Stream<Entry> newestFirst, int limit,
+    private void fill(ObjectNode view, ClientVisibleState state, Stream<Entry> newestFirst, int limit,
             Function<Entry, ObjectNode> each) {
         view.put("revision", state.revision()).put("oldestRevision", state.oldestRevision());
         ArrayNode list = view.putArray("revisions");
@@ -184,11 +184,11 @@ public final class HistoryReads {
         return newestFirst.filter(it -> cursor == null || it.revision() < cursor.revision());
     }
 
-    private static ObjectNode withMaker(ObjectNode view, Revision revision, VisibleState state) {
+    private static ObjectNode withMaker(ObjectNode view, Revision revision, ClientVisibleState state) {
         return state.isByLeader(revision.revision()) ? view.put("byLeader", true) : view;
     }
 
-    private ObjectNode view(Entry entry, VisibleState state) {
+    private ObjectNode view(Entry entry, ClientVisibleState state) {
         ObjectNode view = withMaker(Views.revision(entry.revision, names), entry.revision, state);
         Proposal proposal = entry.proposal;
         if (proposal != null) {
@@ -208,7 +208,7 @@ public final class HistoryReads {
     /** A revision, what it has done to plans, and the proposal that it has made or ended. */
     private record Entry(Revision revision, List<PlanEvent> plans, @Nullable Proposal proposal) {
         /** Only what concerns the selected names. */
-        static Entry of(Revision whole, Selection selection, Rights rights, VisibleState state) {
+        static Entry of(Revision whole, Selection selection, Rights rights, ClientVisibleState state) {
             List<PropertyChange> changes = whole.changes().stream().filter(it -> selection.has(it.name())).toList();
             Proposal made = state.proposalMadeAt(whole.revision());
             Proposal proposal = made == null ? state.proposalEndedAt(whole.revision()) : made;

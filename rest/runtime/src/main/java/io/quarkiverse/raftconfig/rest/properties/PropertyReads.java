@@ -19,8 +19,8 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Selection;
 import io.quarkiverse.raftconfig.rest.http.Call;
@@ -67,7 +67,7 @@ public final class PropertyReads {
     }
 
     /** @param named null for the newest revision */
-    public static ConfigTable at(@Nullable Long named, VisibleState state) {
+    public static ConfigTable at(@Nullable Long named, ClientVisibleState state) {
         long revision = named == null ? state.revision() : named;
         if (revision > state.revision()) {
             throw HistoryReads.noSuchRevision(revision, state);

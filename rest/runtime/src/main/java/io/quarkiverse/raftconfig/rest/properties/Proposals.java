@@ -18,12 +18,12 @@ import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
@@ -96,7 +96,7 @@ public final class Proposals {
     }
 
     private ObjectNode withFailedTrial(ObjectNode view, long proposal) {
-        ConductedTrial.Failure failed = node instanceof MemberNode member ? member.failedTrial(proposal) : null;
+        CoordinatedTrial.Failure failed = node instanceof MemberNode member ? member.failedTrial(proposal) : null;
         if (failed != null) {
             view.putObject("failedTrial").put("at", failed.at().toString()).put("reason", failed.reason());
         }
@@ -144,7 +144,7 @@ public final class Proposals {
     }
 
     /** The proposal that the caller may approve. After its end, this only matters for a repeated request. */
-    private Proposal approvable(long revision, String prefix, Caller caller, VisibleState state) {
+    private Proposal approvable(long revision, String prefix, Caller caller, ClientVisibleState state) {
         Proposal proposal = state.proposal(revision);
         Proposal made = proposal == null ? state.proposalMadeAt(revision) : proposal;
         if (made == null) {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.node.trial.ConductedTrial;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.writes.TrialBeforeWrite;
 import io.smallrye.mutiny.Uni;
@@ -35,7 +35,7 @@ public final class TrialReport {
     private final RoutingContext request;
     private final Context context;
     private final boolean sendsEvents;
-    private volatile ConductedTrial.@Nullable Progress last;
+    private volatile CoordinatedTrial.@Nullable Progress last;
     private @Nullable ObjectNode sent;
     private long sentNanos;
 
@@ -59,7 +59,7 @@ public final class TrialReport {
         return trial;
     }
 
-    private void progressed(ConductedTrial.Progress now) {
+    private void progressed(CoordinatedTrial.Progress now) {
         last = now;
         if (sendsEvents) {
             context.runOnContext(on -> send(view(now)));
@@ -86,7 +86,7 @@ public final class TrialReport {
     }
 
     /** How far the trial is, and what the instances say. */
-    private static ObjectNode view(ConductedTrial.Progress now) {
+    private static ObjectNode view(CoordinatedTrial.Progress now) {
         ObjectNode view = Json.object().put("step", now.step().name().toLowerCase(Locale.ROOT))
                 .put("open", now.tally().open()).put("fine", now.tally().fine()).put("objected", now.tally().objected())
                 .put("lost", now.tally().lost()).put("unable", now.tally().skipped());
@@ -99,9 +99,9 @@ public final class TrialReport {
 
     /** Adds to the response of a write who has tried the values, and what has judged. */
     void addTo(ObjectNode response) {
-        ConductedTrial.Progress progress = last;
+        CoordinatedTrial.Progress progress = last;
         // If no application declares the property, nobody has tried its value.
-        if (progress != null && progress.step() != Frame.Step.CALL) {
+        if (progress != null && progress.step() != FeedFrame.Step.CALL) {
             response.set("trial", view(progress));
         }
     }

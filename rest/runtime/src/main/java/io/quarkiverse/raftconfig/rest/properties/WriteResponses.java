@@ -24,17 +24,17 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.properties.name.Flags;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
@@ -44,8 +44,8 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
-import io.quarkiverse.raftconfig.runtime.uses.Usages;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -63,15 +63,15 @@ public final class WriteResponses {
     private final Build build;
     private final WriteValidator validator;
     private final NameRules names;
-    private final Shadows shadows;
+    private final OverrideResolver overrideResolver;
 
-    public WriteResponses(Node node, ConfigClient client, Usages usages, Build build) {
+    public WriteResponses(Node node, ConfigClient client, UsageReporter usageReporter, Build build) {
         this.node = node;
         this.client = client;
         this.validator = client.validator();
         this.names = validator.names();
-        this.shadows = usages.shadows();
-        this.effects = new EffectViews(usages, validator.values(), build,
+        this.overrideResolver = usageReporter.overrideResolver();
+        this.effects = new EffectViews(usageReporter, validator.values(), build,
                 () -> node instanceof MemberNode member ? member.caveats() : Collections.emptySortedMap());
         this.hidden = new HiddenValues(node, names);
         this.build = build;
@@ -91,13 +91,14 @@ public final class WriteResponses {
 
     private ObjectNode result(WriteRequest request, Outcome.Result result, long revision, EffectViews.OfWrite write) {
         Property property = result.property();
-        VisibleState state = node.state().visible();
-        Shadows.Winner winner = null;
+        ClientVisibleState state = node.state().visible();
+        OverrideResolver.Winner winner = null;
         if (property != null && request.isDryRun()) {
             winner = write.winner(property);
-        } else if (property != null && property.equals(state.find(property.name())) && shadows.reaches(property.revision())) {
+        } else if (property != null && property.equals(state.find(property.name()))
+                && overrideResolver.reaches(property.revision())) {
             // If another write has followed, the configuration of this node does not have this property.
-            winner = shadows.winner(property, Name.of(property.name()).withoutProfile());
+            winner = overrideResolver.winner(property, ParsedName.of(property.name()).withoutProfile());
         }
         ObjectNode view = withEffect(property == null ? Views.removal(result.name(), revision, result.existed())
                 : Views.property(property, names), result.name(), write, winner);
@@ -130,14 +131,16 @@ public final class WriteResponses {
     /** The shared values that {@code property} hides, and a flag with a similar name. */
     private void addNotes(WriteRequest request, ObjectNode view, Property property, boolean isNew, EffectViews.OfWrite write) {
         String name = property.name();
-        if (Flags.isName(name) && (Flags.isValue(property.value()) || view.path("effect").asText().equals("live"))) {
+        if (FeatureFlags.isName(name)
+                && (FeatureFlags.isValue(property.value()) || view.path("effect").asText().equals("live"))) {
             write.suggestFlag(view, name, isNew, request.caller().rights());
         }
         hidden.add(view, name, write::after, Stream.concat(Stream.of(build), write.buildsWithProfileOf(name).stream()).toList(),
                 request.caller().rights());
     }
 
-    private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write, Shadows.@Nullable Winner winner) {
+    private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write,
+            OverrideResolver.@Nullable Winner winner) {
         write.add(view, name, winner);
         Views.addApproval(view, name, names);
         return validator.needsTrial(name) ? view.put("needsTrial", true) : view;
@@ -158,7 +161,7 @@ public final class WriteResponses {
     /** The response to a write that waits for an approval. */
     public Uni<ResponseBuilder> proposed(WriteRequest request, CompletedWrite completed, ObjectNode view) {
         Proposal proposal = Objects.requireNonNull(completed.proposal());
-        VisibleState state = node.state().visible();
+        ClientVisibleState state = node.state().visible();
         ObjectNode proposed = Views.proposal(proposal, state, names);
         Map<String, @Nullable Property> values = new HashMap<>();
         state.differenceOf(proposal).changes().forEach(it -> values.put(it.name(), it.after()));
@@ -206,7 +209,7 @@ public final class WriteResponses {
 
     /** Adds the members, and the followers if there are any. Waits for both at the same time. */
     private Uni<ObjectNode> withAll(ObjectNode view, long revision, WriteRequest request) {
-        CompletionStage<Reply.Awaited> followers = node.awaitOnFollowers(revision, request.timeLeft().toMillis());
+        CompletionStage<FeedResponse.Awaited> followers = node.awaitOnFollowers(revision, request.timeLeft().toMillis());
         return (node instanceof MemberNode member ? withMembers(view, revision, request, member)
                 : withThisFollower(view, revision, request))
                 .flatMap(it -> Responses.onWorker(() -> followers))

@@ -16,7 +16,7 @@ import jakarta.inject.Singleton;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.properties.state.Token;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.rest.access.ApplicationRoles;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.access.Roles;
@@ -53,7 +53,7 @@ public class SettingsProducer {
             RaftConfigHolder.application().ifPresent(reserved::add);
         }
         return new ApplicationRoles(patterns, settings.profiles(), reserved,
-                () -> node.state().visible().tokens().stream().map(Token::scope).toList());
+                () -> node.state().visible().tokens().stream().map(StoredToken::scope).toList());
     }
 
     @Produces

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.name.Name.Kind;
-import io.quarkiverse.raftconfig.properties.name.Name.Segment;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.ParsedName.Kind;
+import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 
 /**
  * How a client writes the key of a map, and text with dollars that it would take for an expression or an escape otherwise:
@@ -22,7 +22,7 @@ enum Dialect {
         @Override
         String name(String stored) {
             StringBuilder name = new StringBuilder();
-            for (Segment segment : Name.of(stored).segments()) {
+            for (Segment segment : ParsedName.of(stored).segments()) {
                 boolean isFirst = name.isEmpty();
                 if (segment.isInBrackets()) {
                     name.append(segment.written());

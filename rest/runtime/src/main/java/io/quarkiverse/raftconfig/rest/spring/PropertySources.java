@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.rest.http.Json;
 
@@ -52,7 +52,7 @@ record PropertySources(String application, List<String> profiles, List<String> l
     }
 
     private static String stored(String profile) {
-        return profile.isEmpty() ? "" : Name.withProfile(profile, "");
+        return profile.isEmpty() ? "" : ParsedName.withProfile(profile, "");
     }
 
     /**
@@ -62,7 +62,7 @@ record PropertySources(String application, List<String> profiles, List<String> l
     List<String> unknownLabels(ConfigTable table) {
         return labels.stream()
                 .filter(label -> Stream.of(label, "%").flatMap(it -> table.below(it).properties().keySet().stream())
-                        .noneMatch(name -> Name.isBelow(label, Name.of(name).withoutProfile())))
+                        .noneMatch(name -> ParsedName.isBelow(label, ParsedName.of(name).withoutProfile())))
                 .toList();
     }
 
@@ -89,7 +89,7 @@ record PropertySources(String application, List<String> profiles, List<String> l
     private SortedMap<String, String> values(String profile, ConfigTable table) {
         SortedMap<String, String> values = new TreeMap<>();
         labels.forEach(label -> table.below(profile + label).properties().forEach((stored, property) -> {
-            if (!profile.isEmpty() || Name.of(stored).profile() == null) {
+            if (!profile.isEmpty() || ParsedName.of(stored).profile() == null) {
                 values.put(stored.substring(profile.length()), property.value());
             }
         }));

@@ -16,11 +16,11 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.properties.name.Name;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
-import io.quarkiverse.raftconfig.properties.state.VisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Views;
-import io.quarkiverse.raftconfig.runtime.source.Shadows;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -57,14 +57,14 @@ public final class SpringReads {
     private final Responses responses;
     private final ConfigClient client;
     private final NameRules names;
-    private final Shadows shadows;
+    private final OverrideResolver overrideResolver;
     private final ReadOptions confirmed;
 
-    public SpringReads(Responses responses, ConfigClient client, Shadows shadows) {
+    public SpringReads(Responses responses, ConfigClient client, OverrideResolver overrideResolver) {
         this.responses = responses;
         this.client = client;
         this.names = client.validator().names();
-        this.shadows = shadows;
+        this.overrideResolver = overrideResolver;
         this.confirmed = ReadOptions.LINEARIZABLE.withTimeout(Duration.ofMillis(client.limits().springReadMillis()));
     }
 
@@ -83,7 +83,7 @@ public final class SpringReads {
         }
         call.throwIfInvalid();
         Dialect dialect = type.equals(SPRING) ? Dialect.SPRING : Dialect.QUARKUS;
-        Uni<VisibleState> read = address == Address.CURRENT ? client.read(confirmed) : newest();
+        Uni<ClientVisibleState> read = address == Address.CURRENT ? client.read(confirmed) : newest();
         return read.emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(state -> {
             List<String> unknown = address == Address.LENIENT ? List.of() : sources.unknownLabels(state.table());
             if (!unknown.isEmpty()) {
@@ -99,7 +99,7 @@ public final class SpringReads {
     }
 
     /** Without a leader, the last known values: other applications can start then too, as the replicas can. */
-    private Uni<VisibleState> newest() {
+    private Uni<ClientVisibleState> newest() {
         return client.read(confirmed).onFailure(NoLeader.class)
                 .recoverWithUni(failure -> client.state().revision() == 0 ? Uni.createFrom().failure(failure)
                         : Uni.createFrom().item(client.state()));
@@ -111,11 +111,11 @@ public final class SpringReads {
         for (String prefix : prefixes) {
             shown.putAll(table.below(prefix).properties());
             // The prefix may be within a map that was written as one value later.
-            Name.of(prefix).beginnings().forEach(name -> table.get(name).ifPresent(it -> shown.put(name, it)));
+            ParsedName.of(prefix).beginnings().forEach(name -> table.get(name).ifPresent(it -> shown.put(name, it)));
         }
-        shadows.inFormerForm(shown).forEach(shown::remove);
+        overrideResolver.inFormerForm(shown).forEach(shown::remove);
         Set<String> lists = new HashSet<>();
-        shown.keySet().forEach(name -> lists.addAll(Name.of(name).listsAround()));
+        shown.keySet().forEach(name -> lists.addAll(ParsedName.of(name).listsAround()));
         shown.values().removeIf(it -> lists.contains(it.name()) || names.isProtected(it.name()) || Views.isSecret(it, names));
         return new ConfigTable(table.revision(), shown);
     }

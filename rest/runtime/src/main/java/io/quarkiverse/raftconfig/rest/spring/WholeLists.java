@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
-import io.quarkiverse.raftconfig.properties.name.Name.Segment;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 
 /**
  * Spring takes a list from the strongest source that has a part of it, and fails if an index is missing there. So each source
@@ -48,7 +48,7 @@ final class WholeLists {
             Set<String> withElements = new HashSet<>();
             source.keySet().forEach(name -> {
                 replaced.add(name);
-                for (Segment index : Name.of(name).indexes()) {
+                for (Segment index : ParsedName.of(name).indexes()) {
                     withElements.add(index.before());
                     if (index.text().equals("0")) {
                         replaced.add(index.before());
@@ -63,15 +63,15 @@ final class WholeLists {
             weaker.keySet().removeAll(withElements);
             weaker.putAll(source);
             elements.keySet().removeIf(name -> withElements.contains(name)
-                    || Name.of(name).listsAround().stream().anyMatch(replaced::contains));
+                    || ParsedName.of(name).listsAround().stream().anyMatch(replaced::contains));
             SortedMap<String, String> completed = new TreeMap<>(source);
             elements.forEach((name, value) -> {
-                if (withElements.contains(Name.of(name).listsAround().get(0))) {
+                if (withElements.contains(ParsedName.of(name).listsAround().get(0))) {
                     completed.putIfAbsent(name, value);
                 }
             });
             source.forEach((name, value) -> {
-                if (!Name.of(name).indexes().isEmpty()) {
+                if (!ParsedName.of(name).indexes().isEmpty()) {
                     elements.put(name, value);
                 }
             });
@@ -82,7 +82,7 @@ final class WholeLists {
 
     private static SortedMap<String, String> withoutGaps(SortedMap<String, String> source, boolean keepsKeys) {
         Map<String, SortedSet<Segment>> lists = new HashMap<>();
-        source.keySet().forEach(name -> Name.of(name).indexes()
+        source.keySet().forEach(name -> ParsedName.of(name).indexes()
                 .forEach(index -> lists.computeIfAbsent(index.before(), list -> new TreeSet<>(BY_NUMBER)).add(index)));
         Map<String, String> positions = new HashMap<>();
         for (SortedSet<Segment> list : lists.values()) {
@@ -96,7 +96,7 @@ final class WholeLists {
         source.forEach((name, value) -> {
             StringBuilder sent = new StringBuilder();
             int copied = 0;
-            for (Segment index : Name.of(name).indexes()) {
+            for (Segment index : ParsedName.of(name).indexes()) {
                 sent.append(name, copied, index.start()).append('[').append(positions.get(index.upToHere())).append(']');
                 copied = index.end();
             }

@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.rest.access.Selection;
-import io.quarkiverse.raftconfig.rest.generation.HttpInsides;
+import io.quarkiverse.raftconfig.rest.compat.HttpInternals;
 import io.quarkiverse.raftconfig.rest.http.WatchTimes;
 import io.quarkiverse.raftconfig.writes.client.Watch;
 import io.vertx.core.Context;
@@ -200,7 +200,7 @@ final class EventStream {
     }
 
     private void closeConnection() {
-        HttpInsides.disconnect(request);
+        HttpInternals.disconnect(request);
         closed();
     }
 }

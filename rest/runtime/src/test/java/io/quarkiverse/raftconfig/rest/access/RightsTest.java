@@ -9,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.rest.access.ApplicationRoles.Pattern;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 
@@ -24,7 +24,7 @@ class RightsTest {
                     List.of(Pattern.of("view-{application}", Right.READ), Pattern.of("team-{application}", Right.WRITE),
                             Pattern.of("team-{application}-owner", Right.OWN)),
                     List.of("prod", "eu"), Set.of("store"),
-                    () -> List.of(new Scope("billing", List.of("staging"), "0", true))));
+                    () -> List.of(new TokenScope("billing", List.of("staging"), "0", true))));
 
     @Test
     void aPrefixEndsWhereASegmentDoes() {

@@ -10,9 +10,9 @@ import java.util.TreeSet;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -64,7 +64,8 @@ class ChangeProgressTest {
     }
 
     private static ChangeProgress progress(MembershipRequest request, Membership latest, long index, long committedIndex) {
-        MemberStatus now = new MemberStatus(new Identity(new NodeId("a"), new StorageId(1, 1), null), Role.FOLLOWER, 1, null, 1,
+        MemberStatus now = new MemberStatus(new NodeIdentity(new NodeId("a"), new StorageId(1, 1), null), Role.FOLLOWER, 1,
+                null, 1,
                 1,
                 9, 0, 0, 0, latest, index, Membership.BLANK, committedIndex, true, new TreeMap<>(), new TreeMap<>(),
                 new TreeSet<>(), new TreeMap<>(), new TreeMap<>(), true, true, false, null, null);

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -34,7 +34,8 @@ class EncryptedPeersTest {
         connected.put(C.node(), C);
         Membership members = new Membership(new TreeSet<>(List.of(A, B, C, D)), new TreeSet<>(), new TreeSet<>(),
                 new TreeMap<>());
-        MemberStatus status = new MemberStatus(new Identity(A.node(), A.storage(), null), Role.FOLLOWER, 1, null, 4, 4, 4, 0, 0,
+        MemberStatus status = new MemberStatus(new NodeIdentity(A.node(), A.storage(), null), Role.FOLLOWER, 1, null, 4, 4, 4,
+                0, 0,
                 0,
                 members, 1, members, 1, false, new TreeMap<>(), connected, new TreeSet<>(List.of(C.node())), new TreeMap<>(),
                 new TreeMap<>(), true, true, false, null, null);

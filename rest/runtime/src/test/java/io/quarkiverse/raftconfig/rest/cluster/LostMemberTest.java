@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.PeerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -59,7 +59,8 @@ class LostMemberTest {
             connected.put(B, learner);
 
             // when its members are listed
-            MemberStatus status = new MemberStatus(new Identity(A, LEADER.storage(), null), Role.LEADER, 1, A, 100, 100, 100, 0,
+            MemberStatus status = new MemberStatus(new NodeIdentity(A, LEADER.storage(), null), Role.LEADER, 1, A, 100, 100,
+                    100, 0,
                     0,
                     0,
                     members, 5, members, 5, false, new TreeMap<>(), connected, new TreeSet<>(), new TreeMap<>(), held, true,

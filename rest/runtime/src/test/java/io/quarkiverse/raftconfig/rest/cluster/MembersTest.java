@@ -9,8 +9,8 @@ import java.util.TreeSet;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -28,7 +28,8 @@ class MembersTest {
     @Test
     void aChangeIsBasedOnTheCommittedMembership() {
         // given a leader that was cut off while it added b
-        MemberStatus status = new MemberStatus(new Identity(A.node(), A.storage(), null), Role.LEADER, 1, A.node(), 4, 4, 5, 0,
+        MemberStatus status = new MemberStatus(new NodeIdentity(A.node(), A.storage(), null), Role.LEADER, 1, A.node(), 4, 4, 5,
+                0,
                 0,
                 0,
                 membership(A, B), 5, membership(A), 1, true, new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), new TreeMap<>(),

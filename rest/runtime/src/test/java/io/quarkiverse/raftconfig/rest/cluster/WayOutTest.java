@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ports.Degradation;
 import io.quarkiverse.raftconfig.cluster.ports.Degradation.Cause;
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -48,7 +48,8 @@ class WayOutTest {
 
     private static MemberStatus degraded(@Nullable Degradation reason) {
         Membership membership = new Membership(new TreeSet<>(List.of(A)), new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
-        return new MemberStatus(new Identity(A.node(), A.storage(), null), Role.FOLLOWER, 1, null, 4, 4, 4, 0, 0, 0, membership,
+        return new MemberStatus(new NodeIdentity(A.node(), A.storage(), null), Role.FOLLOWER, 1, null, 4, 4, 4, 0, 0, 0,
+                membership,
                 1,
                 membership, 1, false, new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), new TreeMap<>(), new TreeMap<>(), true,
                 true, false, reason, null);

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
@@ -55,8 +55,8 @@ public record Caveats(SortedMap<String, String> held, SortedSet<Integer> keys) {
 
     /** @param name with or without a profile */
     public List<String> placesThatHold(String name) {
-        String plain = Name.of(name).withoutProfile();
-        return held.entrySet().stream().filter(it -> Name.isBelow(it.getKey(), plain)).map(Map.Entry::getValue).distinct()
+        String plain = ParsedName.of(name).withoutProfile();
+        return held.entrySet().stream().filter(it -> ParsedName.isBelow(it.getKey(), plain)).map(Map.Entry::getValue).distinct()
                 .toList();
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -79,7 +79,7 @@ public record Inquiry(Topic topic, long revision, List<Change> changes, List<Cha
 
     /** The part of it that {@code build} may read. */
     public Inquiry concerning(Build build) {
-        Predicate<String> isRead = name -> build.mayRead(Name.of(InternalNames.propertyOf(name)).profile());
+        Predicate<String> isRead = name -> build.mayRead(ParsedName.of(InternalNames.propertyOf(name)).profile());
         UnaryOperator<List<Change>> read = all -> all.stream().filter(change -> isRead.test(change.name())).toList();
         return new Inquiry(topic, revision, read.apply(changes), read.apply(otherwise),
                 new TreeSet<>(secrets.stream().filter(isRead).toList()), isTemporary, proposal);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Refused.Violation;
-import io.quarkiverse.raftconfig.properties.name.Name;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
@@ -98,7 +98,7 @@ public record Verdicts(List<Violation> violations, List<String> unchecked, List<
 
     /** The builds that have the profile of {@code name}, whether they have answered or not. */
     public List<Build> withProfileOf(String name) {
-        String profile = Name.of(name).profile();
+        String profile = ParsedName.of(name).profile();
         return byBuild == null || profile == null ? List.of()
                 : byBuild.keySet().stream().filter(build -> build.has(profile)).toList();
     }
@@ -115,7 +115,7 @@ public record Verdicts(List<Violation> violations, List<String> unchecked, List<
 
     /** An own name concerns only its application, so the start of another one does not count. */
     private SortedSet<String> missing(String name, Predicate<Verdict> isEnough) {
-        String profile = Name.of(name).profile();
+        String profile = ParsedName.of(name).profile();
         boolean isOwn = profile != null && PropertyName.canNameApplication(profile);
         SortedSet<String> missing = new TreeSet<>(unchecked);
         missing.removeIf(application -> isOwn && !application.equals(profile));

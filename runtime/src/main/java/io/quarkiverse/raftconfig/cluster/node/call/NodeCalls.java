@@ -29,8 +29,8 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Scope;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 
 /**
  * Reads and proposes through the node of this process, and repeats what can be repeated. Stages complete on any thread,
@@ -53,7 +53,7 @@ public final class NodeCalls {
     }
 
     /** What this node gets, if it follows with a token for one application; otherwise null. */
-    public @Nullable Scope scope() {
+    public @Nullable TokenScope scope() {
         return node instanceof FollowerNode follower ? follower.scope() : null;
     }
 

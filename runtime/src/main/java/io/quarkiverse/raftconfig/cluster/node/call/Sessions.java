@@ -3,11 +3,12 @@ package io.quarkiverse.raftconfig.cluster.node.call;
 import java.security.SecureRandom;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
-import io.quarkiverse.raftconfig.properties.state.InSession;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 
 /**
- * The sessions of this client; see {@link InSession}. Each write in progress has its own. The session that was returned last is
+ * The sessions of this client; see {@link SessionCommand}. Each write in progress has its own. The session that was returned
+ * last is
  * reused first, so that the state can forget idle ones. Thread-safe.
  */
 final class Sessions {
@@ -24,8 +25,8 @@ final class Sessions {
         }
 
         /** @param lastApplied the last entry that this node has applied */
-        InSession next(StampedCommand write, long lastApplied) {
-            return new InSession(id, ++serial, lastApplied, write);
+        SessionCommand next(StampedCommand write, long lastApplied) {
+            return new SessionCommand(id, ++serial, lastApplied, write);
         }
     }
 

@@ -5,23 +5,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.follow.Serving;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedProtocol;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 
 /** One write that waits until the followers of this node use it. Lives on the loop. */
 final class AwaitedRevision {
-    private final Serving serving;
+    private final FeedProtocol feedProtocol;
     private final long id;
     private final long revision;
     private final long deadlineMillis;
-    private final CompletableFuture<Reply.Awaited> result;
+    private final CompletableFuture<FeedResponse.Awaited> result;
     /** By link, the followers that were not asked. Their reports show when they have the revision, but not their beans. */
-    private final SortedMap<Long, Frame.Report> reporting;
+    private final SortedMap<Long, FeedFrame.Report> reporting;
     /** By link, the followers that were asked, and have not answered. */
-    private final SortedMap<Long, Frame.Report> open = new TreeMap<>();
-    private Reply.Awaited answered = Reply.Awaited.NOBODY;
+    private final SortedMap<Long, FeedFrame.Report> open = new TreeMap<>();
+    private FeedResponse.Awaited answered = FeedResponse.Awaited.NOBODY;
     private boolean hasAsked;
 
     /**
@@ -29,21 +29,21 @@ final class AwaitedRevision {
      *
      * @param id of the question; unique on each link
      */
-    AwaitedRevision(Serving serving, long id, long revision, long now, long timeoutMillis,
-            CompletableFuture<Reply.Awaited> result) {
-        this.serving = serving;
+    AwaitedRevision(FeedProtocol feedProtocol, long id, long revision, long now, long timeoutMillis,
+            CompletableFuture<FeedResponse.Awaited> result) {
+        this.feedProtocol = feedProtocol;
         this.id = id;
         this.revision = revision;
         this.deadlineMillis = now + timeoutMillis;
         this.result = result;
-        this.reporting = serving.belowByLink();
+        this.reporting = feedProtocol.belowByLink();
     }
 
     /** Asks the followers once this node has the revision. Only then does it know which of them the revision concerns. */
     void askIfPossible(long now) {
-        if (!hasAsked && now < deadlineMillis && serving.has(revision)) {
+        if (!hasAsked && now < deadlineMillis && feedProtocol.has(revision)) {
             hasAsked = true;
-            serving.ask(id, deadlineMillis - now, new Question.Await(revision), reporting.keySet())
+            feedProtocol.ask(id, deadlineMillis - now, new FeedRequest.Await(revision), reporting.keySet())
                     .forEach(link -> open.put(link, Objects.requireNonNull(reporting.remove(link))));
         }
     }
@@ -53,30 +53,31 @@ final class AwaitedRevision {
      *
      * @param mayServe whether the follower can have others below it. If not, it counts as one
      */
-    void received(long link, Frame.Answer answer, boolean mayServe) {
-        if (answer.id() == id && answer.reply() instanceof Reply.Awaited awaited && open.remove(link) != null) {
+    void received(long link, FeedFrame.Answer answer, boolean mayServe) {
+        if (answer.id() == id && answer.response() instanceof FeedResponse.Awaited awaited && open.remove(link) != null) {
             answered = answered
-                    .and(mayServe ? awaited : new Reply.Awaited(1, Math.min(1, awaited.behind()), 0, awaited.stuck()));
+                    .and(mayServe ? awaited : new FeedResponse.Awaited(1, Math.min(1, awaited.behind()), 0, awaited.stuck()));
         }
     }
 
     void closed(long link) {
-        Frame.Report lost = open.remove(link);
+        FeedFrame.Report lost = open.remove(link);
         if (lost != null) {
-            answered = answered.and(new Reply.Awaited(lost.followers(), 0, lost.followers()));
+            answered = answered.and(new FeedResponse.Awaited(lost.followers(), 0, lost.followers()));
         }
     }
 
     /** Completes the result if nobody is left to wait for, or the time is up. Returns whether it is complete. */
     boolean completeIfOver(long now) {
-        if (now >= deadlineMillis || (open.isEmpty() && serving.awaited(revision, reporting).behind() == 0)) {
+        if (now >= deadlineMillis || (open.isEmpty() && feedProtocol.awaited(revision, reporting).behind() == 0)) {
             complete();
         }
         return result.isDone();
     }
 
     void complete() {
-        long silent = open.values().stream().mapToLong(Frame.Report::followers).sum();
-        result.complete(answered.and(serving.awaited(revision, reporting)).and(new Reply.Awaited(silent, silent, 0)));
+        long silent = open.values().stream().mapToLong(FeedFrame.Report::followers).sum();
+        result.complete(
+                answered.and(feedProtocol.awaited(revision, reporting)).and(new FeedResponse.Awaited(silent, silent, 0)));
     }
 }

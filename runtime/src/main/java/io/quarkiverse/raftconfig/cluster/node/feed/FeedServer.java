@@ -23,61 +23,62 @@ import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedProtocol;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
+import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
 import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Packets;
-import io.quarkiverse.raftconfig.cluster.follow.Proof;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.follow.Serving;
-import io.quarkiverse.raftconfig.cluster.follow.Ticket;
-import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.follow.FollowerIdentity;
+import io.quarkiverse.raftconfig.cluster.follow.FrameFragmenter;
+import io.quarkiverse.raftconfig.cluster.follow.ReturnAddress;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /**
- * Carries the frames between {@link Serving} and the links of the followers. Lives on its loop, except for {@link Followers}.
+ * Carries the frames between {@link FeedProtocol} and the links of the followers. Lives on its loop, except for
+ * {@link Followers}.
  */
 final class FeedServer implements Followers {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".node.feed.FeedServer");
-    private static final long TICK_MILLIS = Timing.ALIVE_MILLIS / 2;
+    private static final long TICK_MILLIS = FeedTiming.ALIVE_MILLIS / 2;
     private static final long TICK_MILLIS_WHILE_AWAITED = 50;
 
-    private final Loop loop;
-    private final Serving serving;
+    private final NodeEventLoop loop;
+    private final FeedProtocol feedProtocol;
 
     private final BiConsumer<FeedLink, FollowInput.Ask> questions;
     private final Map<Long, FeedLink> links = new ConcurrentSkipListMap<>();
     private final Alarm tick;
     private final List<AwaitedRevision> waits = new ArrayList<>();
     /** Questions to followers, by link and id. */
-    private final Map<Ticket, Asked> asked = new HashMap<>();
+    private final Map<ReturnAddress, Asked> asked = new HashMap<>();
     /** What to do with an answer during a trial, by link. */
-    private final Map<Long, Consumer<Frame.Tried>> tried = new HashMap<>();
-    private long lastLink = Ticket.OWN;
+    private final Map<Long, Consumer<FeedFrame.Tried>> tried = new HashMap<>();
+    private long lastLink = ReturnAddress.OWN;
     private long lastQuestion;
     private Runnable onNewBuilds = () -> {
     };
     private volatile boolean stopped;
     // Views of the census, for other threads.
-    private volatile Frame.Report below = Frame.Report.NONE;
+    private volatile FeedFrame.Report below = FeedFrame.Report.NONE;
     private volatile Outdated outdated = Outdated.NONE;
     private volatile SortedSet<Build> builds = Collections.emptySortedSet();
     private volatile SortedMap<Build, Caveats> caveats = Collections.emptySortedMap();
 
-    private record Asked(Question.Check question, long deadlineMillis, CompletableFuture<Reply> answer) {
+    private record Asked(FeedRequest.Check question, long deadlineMillis, CompletableFuture<FeedResponse> answer) {
     }
 
     /**
      * @param questions gets what the followers ask, and the link of the one that asks
      */
-    FeedServer(Loop loop, Serving serving, BiConsumer<FeedLink, FollowInput.Ask> questions) {
+    FeedServer(NodeEventLoop loop, FeedProtocol feedProtocol, BiConsumer<FeedLink, FollowInput.Ask> questions) {
         this.loop = loop;
-        this.serving = serving;
+        this.feedProtocol = feedProtocol;
 
         this.questions = questions;
         this.tick = new Alarm(loop, () -> {
@@ -88,16 +89,16 @@ final class FeedServer implements Followers {
 
     void accept(FeedLink link) {
         long number = ++lastLink;
-        Packets packets = new Packets();
-        Proof proof = proofOf(link);
+        FrameFragmenter fragmenter = new FrameFragmenter();
+        FollowerIdentity identity = identityOf(link);
         links.put(number, link);
         link.listen(new FeedLink.Listener() {
             @Override
             public void received(byte[] packet) {
                 try {
-                    Frame frame = packets.received(packet);
+                    FeedFrame frame = fragmenter.received(packet);
                     if (frame != null) {
-                        FeedServer.this.received(number, link, proof, frame);
+                        FeedServer.this.received(number, link, identity, frame);
                     }
                 } catch (MalformedException e) {
                     LOG.debugf("A follower at %s has sent what can't be read: %s", link.host(), e.getMessage());
@@ -119,46 +120,48 @@ final class FeedServer implements Followers {
         tick.setToEarlierOf(loop.nowMillis() + TICK_MILLIS);
     }
 
-    private static Proof proofOf(FeedLink link) {
+    private static FollowerIdentity identityOf(FeedLink link) {
         String key = link.tokenKey();
         if (key != null) {
-            return Proof.ofToken(key);
+            return FollowerIdentity.ofToken(key);
         }
-        return !link.isEncrypted() ? Proof.PLAIN_TEXT : link.mayServe() ? Proof.PEER : Proof.SHARED_TOKEN;
+        return !link.isEncrypted() ? FollowerIdentity.PLAIN_TEXT
+                : link.mayServe() ? FollowerIdentity.PEER : FollowerIdentity.SHARED_TOKEN;
     }
 
-    private void received(long number, FeedLink link, Proof proof, Frame sent) {
-        Frame frame = serving.received(loop.nowMillis(), number, sent, proof);
-        if (frame instanceof Frame.Ask ask) {
-            questions.accept(link, new FollowInput.Ask(new Ticket(number, ask.id()), ask.timeoutMillis(), ask.question()));
-        } else if (frame instanceof Frame.Answer answer) {
-            answered(new Ticket(number, answer.id()), answer.reply());
-            waits.forEach(it -> it.received(number, answer, proof.mayServe()));
+    private void received(long number, FeedLink link, FollowerIdentity identity, FeedFrame sent) {
+        FeedFrame frame = feedProtocol.received(loop.nowMillis(), number, sent, identity);
+        if (frame instanceof FeedFrame.Ask ask) {
+            questions.accept(link,
+                    new FollowInput.Ask(new ReturnAddress(number, ask.id()), ask.timeoutMillis(), ask.request()));
+        } else if (frame instanceof FeedFrame.Answer answer) {
+            answered(new ReturnAddress(number, answer.id()), answer.response());
+            waits.forEach(it -> it.received(number, answer, identity.mayServe()));
             completeWaits();
-        } else if (frame instanceof Frame.Tried answer) {
+        } else if (frame instanceof FeedFrame.Tried answer) {
             Optional.ofNullable(tried.get(number)).ifPresent(it -> it.accept(answer));
         }
         serve(number, link);
     }
 
     /** Sends the answer to a question of a follower, unless that has left. */
-    void answer(Ticket ticket, Reply reply) {
-        FeedLink link = links.get(ticket.link());
+    void answer(ReturnAddress returnAddress, FeedResponse response) {
+        FeedLink link = links.get(returnAddress.link());
         if (link != null) {
-            serving.answer(loop.nowMillis(), ticket, reply);
-            serve(ticket.link(), link);
+            feedProtocol.answer(loop.nowMillis(), returnAddress, response);
+            serve(returnAddress.link(), link);
         }
     }
 
     /** Sends every follower what it lacks, as far as its link has room. To be called after each change. */
     void serveAll() {
-        for (long over : serving.over(loop.nowMillis())) {
+        for (long over : feedProtocol.over(loop.nowMillis())) {
             close(over);
         }
         waits.forEach(it -> it.askIfPossible(loop.nowMillis()));
         links.forEach(this::serve);
-        below = serving.census().total();
-        outdated = serving.census().outdated();
+        below = feedProtocol.census().total();
+        outdated = feedProtocol.census().outdated();
         completeWaits();
         if (!links.isEmpty()) {
             tick.setToEarlierOf(loop.nowMillis() + (waits.isEmpty() ? TICK_MILLIS : TICK_MILLIS_WHILE_AWAITED));
@@ -167,8 +170,8 @@ final class FeedServer implements Followers {
 
     /** Only now and then: a follower must not make the members announce builds all the time. */
     private void updateBuilds() {
-        SortedSet<Build> now = serving.census().builds();
-        SortedMap<Build, Caveats> caveatsNow = serving.census().caveats();
+        SortedSet<Build> now = feedProtocol.census().builds();
+        SortedMap<Build, Caveats> caveatsNow = feedProtocol.census().caveats();
         if (!now.equals(builds) || !caveatsNow.equals(caveats)) {
             caveats = caveatsNow;
             builds = now;
@@ -181,7 +184,7 @@ final class FeedServer implements Followers {
     }
 
     @Override
-    public Frame.Report total() {
+    public FeedFrame.Report total() {
         return below;
     }
 
@@ -191,13 +194,13 @@ final class FeedServer implements Followers {
     }
 
     @Override
-    public CompletionStage<Reply.Awaited> await(long revision, long timeoutMillis) {
+    public CompletionStage<FeedResponse.Awaited> await(long revision, long timeoutMillis) {
         if (stopped) {
             return Followers.NONE.await(revision, timeoutMillis);
         }
-        CompletableFuture<Reply.Awaited> answer = new CompletableFuture<>();
+        CompletableFuture<FeedResponse.Awaited> answer = new CompletableFuture<>();
         loop.execute(() -> {
-            waits.add(new AwaitedRevision(serving, ++lastQuestion, revision, loop.nowMillis(), timeoutMillis, answer));
+            waits.add(new AwaitedRevision(feedProtocol, ++lastQuestion, revision, loop.nowMillis(), timeoutMillis, answer));
             serveAll();
         });
         return answer;
@@ -214,8 +217,9 @@ final class FeedServer implements Followers {
     }
 
     @Override
-    public CompletionStage<Frame.Census> instances() {
-        return stopped ? Followers.NONE.instances() : CompletableFuture.supplyAsync(serving.census()::instances, loop::execute);
+    public CompletionStage<FeedFrame.Census> instances() {
+        return stopped ? Followers.NONE.instances()
+                : CompletableFuture.supplyAsync(feedProtocol.census()::instances, loop::execute);
     }
 
     @Override
@@ -228,7 +232,7 @@ final class FeedServer implements Followers {
 
     @Override
     public @Nullable TokenAuthority tokens() {
-        return serving.tokens();
+        return feedProtocol.tokens();
     }
 
     @Override
@@ -237,23 +241,23 @@ final class FeedServer implements Followers {
     }
 
     @Override
-    public void send(long number, Frame.Try frame, Consumer<Frame.Tried> answer) {
+    public void send(long number, FeedFrame.Try frame, Consumer<FeedFrame.Tried> answer) {
         loop.execute(() -> {
             FeedLink link = links.get(number);
             if (link != null) {
                 tried.put(number, answer);
-                Optional.ofNullable(serving.send(number, frame)).ifPresent(answer);
+                Optional.ofNullable(feedProtocol.send(number, frame)).ifPresent(answer);
                 serve(number, link);
             }
         });
     }
 
     @Override
-    public CompletionStage<Reply> ask(Question.Check question, long timeoutMillis) {
+    public CompletionStage<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
         if (stopped) {
             return Followers.NONE.ask(question, timeoutMillis);
         }
-        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        CompletableFuture<FeedResponse> answer = new CompletableFuture<>();
         loop.execute(() -> ask(new Asked(question, loop.nowMillis() + timeoutMillis, answer)));
         return answer;
     }
@@ -261,32 +265,33 @@ final class FeedServer implements Followers {
     private void ask(Asked pending) {
         long leftMillis = pending.deadlineMillis - loop.nowMillis();
         long id = ++lastQuestion;
-        Ticket ticket = new Ticket(leftMillis > 0 ? serving.ask(id, leftMillis, pending.question) : Ticket.OWN, id);
-        FeedLink link = links.get(ticket.link());
+        ReturnAddress returnAddress = new ReturnAddress(
+                leftMillis > 0 ? feedProtocol.ask(id, leftMillis, pending.question) : ReturnAddress.OWN, id);
+        FeedLink link = links.get(returnAddress.link());
         if (link == null) {
             pending.answer.complete(Application.NOT_CHECKED);
             return;
         }
-        asked.put(ticket, pending);
-        loop.schedule(leftMillis, () -> answered(ticket, Application.NOT_CHECKED));
-        serve(ticket.link(), link);
+        asked.put(returnAddress, pending);
+        loop.schedule(leftMillis, () -> answered(returnAddress, Application.NOT_CHECKED));
+        serve(returnAddress.link(), link);
     }
 
     /** Ignored if the question has an answer, or was for another follower. */
-    private void answered(Ticket ticket, Reply reply) {
-        Asked pending = asked.remove(ticket);
+    private void answered(ReturnAddress returnAddress, FeedResponse response) {
+        Asked pending = asked.remove(returnAddress);
         if (pending != null) {
-            pending.answer.complete(reply);
+            pending.answer.complete(response);
         }
     }
 
     private void serve(long number, FeedLink link) {
         while (!link.isFull()) {
-            Frame next = serving.next(loop.nowMillis(), number);
+            FeedFrame next = feedProtocol.next(loop.nowMillis(), number);
             if (next == null) {
                 return;
             }
-            Packets.of(next).forEach(link::send);
+            FrameFragmenter.of(next).forEach(link::send);
         }
     }
 
@@ -301,7 +306,7 @@ final class FeedServer implements Followers {
     private void forget(long number) {
         links.remove(number);
         tried.remove(number);
-        serving.closed(number);
+        feedProtocol.closed(number);
         waits.forEach(it -> it.closed(number));
         // Another follower can answer what this one was asked.
         asked.keySet().stream().filter(it -> it.link() == number).toList()

@@ -17,17 +17,17 @@ import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
 import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedProtocol;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
+import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects;
 import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
 import io.quarkiverse.raftconfig.cluster.follow.FollowSettings;
-import io.quarkiverse.raftconfig.cluster.follow.Following;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Packets;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.follow.Serving;
-import io.quarkiverse.raftconfig.cluster.follow.Timing;
+import io.quarkiverse.raftconfig.cluster.follow.FollowerProtocol;
+import io.quarkiverse.raftconfig.cluster.follow.FrameFragmenter;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
@@ -38,22 +38,22 @@ import io.quarkiverse.raftconfig.cluster.node.trial.ParticipantHost;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
-import io.quarkiverse.raftconfig.cluster.ports.Lanes;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.InSession;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -67,14 +67,14 @@ import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 public final class FollowerNode implements Node {
 
     private static final PublishedState EMPTY = new ConfigState().published();
-    private static final Reply.Awaited BEHIND = new Reply.Awaited(1, 1, 0);
+    private static final FeedResponse.Awaited BEHIND = new FeedResponse.Awaited(1, 1, 0);
     private static final String STOPPED = "this node has stopped";
 
-    private final Identity unaffiliated;
+    private final NodeIdentity unaffiliated;
     private final Ports ports;
-    private final @Nullable Scope scope;
-    private final Loop loop;
-    private final Serving serving;
+    private final @Nullable TokenScope scope;
+    private final NodeEventLoop loop;
+    private final FeedProtocol feedProtocol;
     private final FeedServer server;
     private final Sources sources;
     private final FollowerLog log;
@@ -89,14 +89,15 @@ public final class FollowerNode implements Node {
     private final CompletableFuture<Void> connected = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final long startedAtMillis;
-    private @Nullable Following following;
+    private @Nullable FollowerProtocol followerProtocol;
     private @Nullable Application application;
     private @Nullable Caveats caveats;
     private volatile @Nullable FeedStatus feedStatus;
     private volatile boolean stopping;
 
     /** The ports of a follower. It closes lanes and transport when it is stopped. */
-    public record Ports(Loop loop, Lanes lanes, FeedTransport transport, Keeper keeper, WorkTimes times) {
+    public record Ports(NodeEventLoop loop, NodeExecutors executors, FeedTransport transport, Keeper keeper,
+            WorkTimeMetrics times) {
     }
 
     /** Keeps the state for the next start. Called on the loop. */
@@ -122,20 +123,20 @@ public final class FollowerNode implements Node {
      * @param tokens null unless these may have tokens for one application
      * @param scope of the token of this node; null unless it is for one application
      */
-    public FollowerNode(NodeId self, Ports ports, int followersMax, @Nullable TokenAuthority tokens, @Nullable Scope scope,
+    public FollowerNode(NodeId self, Ports ports, int followersMax, @Nullable TokenAuthority tokens, @Nullable TokenScope scope,
             RandomGenerator random) {
         this.scope = scope;
-        this.unaffiliated = new Identity(self, new StorageId(random.nextLong(), random.nextLong()), null);
+        this.unaffiliated = new NodeIdentity(self, new StorageId(random.nextLong(), random.nextLong()), null);
         this.ports = ports;
         this.loop = ports.loop();
         this.startedAtMillis = loop.nowMillis();
-        this.serving = new Serving(followersMax, tokens);
-        this.server = new FeedServer(loop, serving, this::forward);
+        this.feedProtocol = new FeedProtocol(followersMax, tokens);
+        this.server = new FeedServer(loop, feedProtocol, this::forward);
         this.sources = new Sources(loop, ports.transport(), this::step, this::asked);
         this.log = new FollowerLog(self.value(), sources);
         this.questions = new Questions(loop, this::step);
         this.participant = new ParticipantHost(self.value(), unaffiliated.storageId().low(), loop);
-        this.notifier = new Notifier(ports.lanes().notifier(), self);
+        this.notifier = new Notifier(ports.executors().notifier(), self);
         this.deadlines = new Deadlines(loop);
         this.waits = new StateWaits(deadlines);
         this.wake = new Alarm(loop, () -> step(new FollowInput.TimePassed()));
@@ -167,27 +168,27 @@ public final class FollowerNode implements Node {
 
     private void follow(@Nullable FeedStatus kept, FollowSettings settings, RandomGenerator random) {
         if (kept != null) {
-            serving.publish(kept);
+            feedProtocol.publish(kept);
             show(kept);
         }
         sources.beginWith(settings.addresses());
-        following = new Following(settings, serving, random);
+        followerProtocol = new FollowerProtocol(settings, feedProtocol, random);
         questions.begin();
         announce();
     }
 
     private void announce() {
-        if (following != null && application != null) {
-            following.runs(application.build());
+        if (followerProtocol != null && application != null) {
+            followerProtocol.runs(application.build());
             if (caveats != null) {
-                following.reportCaveats(caveats);
+                followerProtocol.reportCaveats(caveats);
             }
         }
         step(new FollowInput.TimePassed());
     }
 
     private void step(FollowInput input) {
-        Following current = following;
+        FollowerProtocol current = followerProtocol;
         if (current == null || stopping) {
             return;
         }
@@ -204,7 +205,7 @@ public final class FollowerNode implements Node {
         }
         for (FollowEffects.Answered answer : effects.answers()) {
             if (!questions.answered(answer)) {
-                serving.answer(loop.nowMillis(), answer.ticket(), answer.reply());
+                feedProtocol.answer(loop.nowMillis(), answer.returnAddress(), answer.response());
             }
         }
         wake.setTo(effects.wakeAtMillis());
@@ -213,10 +214,10 @@ public final class FollowerNode implements Node {
 
     /** Without a source, this node would not learn of a withdrawal. So it keeps no write of a holder for later. */
     private void forward(FeedLink link, FollowInput.Ask ask) {
-        boolean hasSource = following != null && following.hasSource();
-        if (link.tokenKey() != null && !hasSource && ask.question() instanceof Question.Write write) {
-            server.answer(ask.ticket(), new Reply.Failed(
-                    write.isCopy() ? Reply.QuestionFailure.OUTCOME_UNKNOWN : Reply.QuestionFailure.UNAVAILABLE,
+        boolean hasSource = followerProtocol != null && followerProtocol.hasSource();
+        if (link.tokenKey() != null && !hasSource && ask.request() instanceof FeedRequest.Write write) {
+            server.answer(ask.returnAddress(), new FeedResponse.Failed(
+                    write.isCopy() ? FeedResponse.FailureCause.OUTCOME_UNKNOWN : FeedResponse.FailureCause.UNAVAILABLE,
                     "the node that this one follows has lost the store"));
         } else {
             step(ask);
@@ -224,32 +225,34 @@ public final class FollowerNode implements Node {
     }
 
     /** Members ask about new values, or let applications try them: this one, and those that follow this node. */
-    private void asked(FeedLink source, Frame frame) {
-        if (frame instanceof Frame.Try request && following != null) {
-            following.stay(loop.nowMillis());
-            Packets.of(participant.onTry(request, server)).forEach(source::send);
-        } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Check check) {
+    private void asked(FeedLink source, FeedFrame frame) {
+        if (frame instanceof FeedFrame.Try request && followerProtocol != null) {
+            followerProtocol.stay(loop.nowMillis());
+            FrameFragmenter.of(participant.onTry(request, server)).forEach(source::send);
+        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
             answer(source, ask, Applications.answer(application, server, check, ask.timeoutMillis()));
-        } else if (frame instanceof Frame.Ask ask && ask.question() instanceof Question.Await await) {
-            long timeoutMillis = Question.Await.shorter(ask.timeoutMillis());
+        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Await await) {
+            long timeoutMillis = FeedRequest.Await.shorter(ask.timeoutMillis());
             answer(source, ask, awaitHere(await.revision(), timeoutMillis)
-                    .thenCombine(server.await(await.revision(), timeoutMillis), Reply.Awaited::and));
+                    .thenCombine(server.await(await.revision(), timeoutMillis), FeedResponse.Awaited::and));
         }
     }
 
-    private void answer(FeedLink source, Frame.Ask ask, CompletionStage<? extends Reply> reply) {
-        reply.thenAcceptAsync(it -> Packets.of(new Frame.Answer(ask.id(), it)).forEach(source::send), loop::execute);
+    private void answer(FeedLink source, FeedFrame.Ask ask, CompletionStage<? extends FeedResponse> response) {
+        response.thenAcceptAsync(it -> FrameFragmenter.of(new FeedFrame.Answer(ask.id(), it)).forEach(source::send),
+                loop::execute);
     }
 
     /** Completes when the application on this node uses {@code revision} or has failed to, or at the timeout. */
-    private CompletionStage<Reply.Awaited> awaitHere(long revision, long timeoutMillis) {
+    private CompletionStage<FeedResponse.Awaited> awaitHere(long revision, long timeoutMillis) {
         Application here = application;
-        CompletableFuture<Reply.Awaited> result = awaitRevision(revision, timeoutMillis)
+        CompletableFuture<FeedResponse.Awaited> result = awaitRevision(revision, timeoutMillis)
                 .thenCompose(state -> here == null ? CompletableFuture.completedFuture(List.<StuckPlace> of())
                         : stuckPlaces(here, revision))
-                .handle((stuck, failure) -> failure != null ? BEHIND : new Reply.Awaited(1, stuck.isEmpty() ? 0 : 1, 0, stuck))
+                .handle((stuck, failure) -> failure != null ? BEHIND
+                        : new FeedResponse.Awaited(1, stuck.isEmpty() ? 0 : 1, 0, stuck))
                 .toCompletableFuture();
-        Loop.Timer timer = loop.schedule(timeoutMillis, () -> result.complete(BEHIND));
+        NodeEventLoop.Timer timer = loop.schedule(timeoutMillis, () -> result.complete(BEHIND));
         return result.whenComplete((awaited, failure) -> timer.cancel());
     }
 
@@ -280,8 +283,8 @@ public final class FollowerNode implements Node {
     /** Reports to the members whether the application needs a restart, and which beans have failed. */
     public void reportCondition(Instances condition) {
         loop.execute(() -> {
-            if (following != null) {
-                following.reportCondition(condition);
+            if (followerProtocol != null) {
+                followerProtocol.reportCondition(condition);
             }
         });
     }
@@ -295,12 +298,12 @@ public final class FollowerNode implements Node {
         // The holder of a token also gets the numbers of revisions that have nothing for it.
         if (isFirst || !state.isUnchangedSince(before.revision()) || before.repairs() != state.repairs()) {
             notifier.stateChanged(before, state);
-            if (following != null) {
+            if (followerProtocol != null) {
                 ports.keeper().changed(now);
             }
         }
         // First, because the start goes on with the first state, and logs whether it is confirmed.
-        if (following != null && following.hasSource() && isCurrent(now)) {
+        if (followerProtocol != null && followerProtocol.hasSource() && isCurrent(now)) {
             connected.complete(null);
         }
         firstState.complete(null);
@@ -311,7 +314,7 @@ public final class FollowerNode implements Node {
 
     /** Whether a member has confirmed lately that this is the current state. */
     private boolean isCurrent(FeedStatus status) {
-        return loop.nowMillis() - status.confirmedAtMillis() <= Timing.AGE_MILLIS_MAX;
+        return loop.nowMillis() - status.confirmedAtMillis() <= FeedTiming.AGE_MILLIS_MAX;
     }
 
     /** As {@link FollowerStatus#ageMillis}. */
@@ -339,7 +342,7 @@ public final class FollowerNode implements Node {
 
     /** Whether this node has looked for confirmed values for as long as a start should take, with the right credentials. */
     public boolean hasWaitedEnough() {
-        return loop.nowMillis() - startedAtMillis >= Timing.START_MILLIS && !isRejected();
+        return loop.nowMillis() - startedAtMillis >= FeedTiming.START_MILLIS && !isRejected();
     }
 
     @Override
@@ -348,8 +351,8 @@ public final class FollowerNode implements Node {
     }
 
     @Override
-    public CompletionStage<Reply.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
-        return questions.ask(new Question.Await(revision), timeoutMillis, Reply.Awaited.class)
+    public CompletionStage<FeedResponse.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
+        return questions.ask(new FeedRequest.Await(revision), timeoutMillis, FeedResponse.Awaited.class)
                 .exceptionallyCompose(failure -> server.await(revision, 0));
     }
 
@@ -377,12 +380,13 @@ public final class FollowerNode implements Node {
         } else if (now == null) {
             return failed(RequestFailure.NO_LEADER, "this follower has not reached a member yet");
         }
-        Command named = write.named(unaffiliated.nodeId().value() + Question.Write.NAME_END + write.by());
-        Question question = new Question.Write(now.cluster(), Bytes.wrap(CommandCodec.encode(named)));
-        return ports.times().write(span -> questions.ask(question, timeoutMillis, Reply.Written.class).thenApply(written -> {
-            verdicts.accept(written.verdicts());
-            return OutcomeCodec.decode(written.outcome().toArray());
-        }));
+        Command named = write.named(unaffiliated.nodeId().value() + FeedRequest.Write.NAME_END + write.by());
+        FeedRequest request = new FeedRequest.Write(now.cluster(), Bytes.wrap(CommandCodec.encode(named)));
+        return ports.times()
+                .write(span -> questions.ask(request, timeoutMillis, FeedResponse.Written.class).thenApply(written -> {
+                    verdicts.accept(written.verdicts());
+                    return OutcomeCodec.decode(written.outcome().toArray());
+                }));
     }
 
     @Override
@@ -400,16 +404,17 @@ public final class FollowerNode implements Node {
     public CompletionStage<PublishedState> readForDryRun(StampedCommand write, long timeoutMillis,
             Consumer<Verdicts> verdicts) {
         // Members accept only writes that can be repeated.
-        StampedCommand sent = write.idempotencyKey() == null ? new InSession(0, 0, 0, write) : write;
+        StampedCommand sent = write.idempotencyKey() == null ? new SessionCommand(0, 0, 0, write) : write;
         return read(Bytes.wrap(CommandCodec.encode(sent)), timeoutMillis, verdicts);
     }
 
     private CompletionStage<PublishedState> read(@Nullable Bytes dryRun, long timeoutMillis, Consumer<Verdicts> verdicts) {
         return ports.times()
-                .read(() -> questions.ask(new Question.Read(dryRun), timeoutMillis, Reply.ReadAt.class).thenApply(read -> {
-                    verdicts.accept(read.verdicts());
-                    return state();
-                }));
+                .read(() -> questions.ask(new FeedRequest.Read(dryRun), timeoutMillis, FeedResponse.ReadAt.class)
+                        .thenApply(read -> {
+                            verdicts.accept(read.verdicts());
+                            return state();
+                        }));
     }
 
     @Override
@@ -426,7 +431,7 @@ public final class FollowerNode implements Node {
     }
 
     /** What this node gets, if it follows with a token for one application; otherwise null. */
-    public @Nullable Scope scope() {
+    public @Nullable TokenScope scope() {
         return scope;
     }
 
@@ -470,7 +475,7 @@ public final class FollowerNode implements Node {
         FeedStatus now = feedStatus;
         PublishedState state = state();
         ClusterId cluster = now == null ? null : now.cluster();
-        Identity identity = new Identity(unaffiliated.nodeId(), unaffiliated.storageId(), cluster);
+        NodeIdentity identity = new NodeIdentity(unaffiliated.nodeId(), unaffiliated.storageId(), cluster);
         return new FollowerStatus(identity, state.lastApplied(), state.revision(), now != null, now != null && isCurrent(now),
                 ageMillis(), isRejected(), stopping,
                 now != null ? null : "a node that it can follow" + sources.problem());
@@ -503,13 +508,13 @@ public final class FollowerNode implements Node {
             questions.stop(STOPPED);
             waits.endAll(STOPPED);
             FeedStatus last = feedStatus;
-            if (last != null && following != null) {
+            if (last != null && followerProtocol != null) {
                 ports.keeper().stop(last);
             }
             deadlines.cancel();
             firstState.completeExceptionally(new IllegalStateException(STOPPED));
             caughtUp.completeExceptionally(new IllegalStateException(STOPPED));
-            ports.lanes().close().run();
+            ports.executors().close().run();
             ports.transport().close().whenComplete((done, failure) -> stopped.complete(null));
         });
         return stopped;

@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.follow.ClusterRevision;
+import io.quarkiverse.raftconfig.cluster.follow.FeedProtocol;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
+import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
 import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
-import io.quarkiverse.raftconfig.cluster.follow.Place;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.follow.Serving;
-import io.quarkiverse.raftconfig.cluster.follow.Timing;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
@@ -40,11 +40,11 @@ public final class MemberFeed {
     private static final int OF_LEADER_MAX = 10;
 
     private final RaftNode node;
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private final FeedTransport transport;
     private final FollowersWrites writes;
     private final int followersMax;
-    private final Serving serving;
+    private final FeedProtocol feedProtocol;
     private final FeedServer server;
     private final Alarm tick;
     private final AtomicBoolean isPublishQueued = new AtomicBoolean();
@@ -58,7 +58,7 @@ public final class MemberFeed {
      * @param followersMax how many followers are served directly
      * @param tokens null without {@code peer.secret}
      */
-    public MemberFeed(RaftNode node, Loop loop, FeedTransport transport, FollowersWrites writes, int followersMax,
+    public MemberFeed(RaftNode node, NodeEventLoop loop, FeedTransport transport, FollowersWrites writes, int followersMax,
             @Nullable TokenAuthority tokens) {
         this.node = node;
         this.loop = loop;
@@ -66,8 +66,8 @@ public final class MemberFeed {
         this.writes = writes;
         this.followersMax = followersMax;
         this.limit = followersMax;
-        this.serving = new Serving(followersMax, tokens);
-        this.server = new FeedServer(loop, serving, this::asked);
+        this.feedProtocol = new FeedProtocol(followersMax, tokens);
+        this.server = new FeedServer(loop, feedProtocol, this::asked);
         this.tick = new Alarm(loop, this::publish);
     }
 
@@ -90,7 +90,7 @@ public final class MemberFeed {
             }
         });
         // Followers that wait for this member accept it only with a confirmed state.
-        var unused = node.caughtUp().thenRun(() -> Loop.unlessStopped(() -> loop.execute(() -> {
+        var unused = node.caughtUp().thenRun(() -> NodeEventLoop.unlessStopped(() -> loop.execute(() -> {
             if (!closed) {
                 publish();
             }
@@ -112,16 +112,16 @@ public final class MemberFeed {
         }
         if (cluster != null && status.hasState()) {
             PublishedState state = node.state();
-            serving.publish(new FeedStatus(cluster, state, confirmedAtMillis, List.of(), formerClusters(state, cluster)));
+            feedProtocol.publish(new FeedStatus(cluster, state, confirmedAtMillis, List.of(), formerClusters(state, cluster)));
         }
         boolean hasOthers = status.role() == Role.LEADER && status.reachableVoters() > 1;
         int limitNow = hasOthers ? Math.min(OF_LEADER_MAX, followersMax) : followersMax;
         if (limitNow != limit) {
             limit = limitNow;
-            serving.limit(now, limit, List.of());
+            feedProtocol.limit(now, limit, List.of());
         }
         server.serveAll();
-        tick.setTo(now + Timing.ALIVE_MILLIS);
+        tick.setTo(now + FeedTiming.ALIVE_MILLIS);
     }
 
     /** Without the own one: a backup may have been restored into the cluster that it comes from. */
@@ -130,63 +130,64 @@ public final class MemberFeed {
     }
 
     private void asked(FeedLink link, FollowInput.Ask ask) {
-        var unused = CompletableFuture.completedFuture(ask.question()).thenCompose(it -> reply(link, it, ask.timeoutMillis()))
-                .exceptionally(MemberFeed::failed).thenAcceptAsync(reply -> {
-                    server.answer(ask.ticket(), reply);
+        var unused = CompletableFuture.completedFuture(ask.request()).thenCompose(it -> response(link, it, ask.timeoutMillis()))
+                .exceptionally(MemberFeed::failed).thenAcceptAsync(response -> {
+                    server.answer(ask.returnAddress(), response);
                 }, loop::execute);
     }
 
-    private static Reply failed(Throwable failure) {
+    private static FeedResponse failed(Throwable failure) {
         PeerResponse.Failed failed = PeerResponse.Failed.of(failure);
-        return new Reply.Failed(switch (failed.kind()) {
-            case NO_LEADER -> Reply.QuestionFailure.UNAVAILABLE;
-            case OUTCOME_UNKNOWN -> Reply.QuestionFailure.OUTCOME_UNKNOWN;
-            case STORE_FULL -> Reply.QuestionFailure.STORE_FULL;
-            case TOO_MANY_REQUESTS -> Reply.QuestionFailure.TOO_MANY_REQUESTS;
-            case MEMBERSHIP_MISMATCH, CHANGE_IN_PROGRESS, CONFLICT -> Reply.QuestionFailure.REFUSED;
+        return new FeedResponse.Failed(switch (failed.kind()) {
+            case NO_LEADER -> FeedResponse.FailureCause.UNAVAILABLE;
+            case OUTCOME_UNKNOWN -> FeedResponse.FailureCause.OUTCOME_UNKNOWN;
+            case STORE_FULL -> FeedResponse.FailureCause.STORE_FULL;
+            case TOO_MANY_REQUESTS -> FeedResponse.FailureCause.TOO_MANY_REQUESTS;
+            case MEMBERSHIP_MISMATCH, CHANGE_IN_PROGRESS, CONFLICT -> FeedResponse.FailureCause.REFUSED;
         }, failed.reason());
     }
 
-    private CompletionStage<Reply> reply(FeedLink link, Question question, long timeoutMillis) {
-        if (question instanceof Question.Write write) {
+    private CompletionStage<FeedResponse> response(FeedLink link, FeedRequest request, long timeoutMillis) {
+        if (request instanceof FeedRequest.Write write) {
             return write(link, write, timeoutMillis);
-        } else if (question instanceof Question.Read read) {
+        } else if (request instanceof FeedRequest.Read read) {
             return read(link, read, timeoutMillis);
-        } else if (question instanceof Question.Await await) {
-            return node.awaitOnFollowers(await.revision(), Question.Await.shorter(timeoutMillis))
-                    .thenApply(Reply.Awaited::withoutPlaces);
+        } else if (request instanceof FeedRequest.Await await) {
+            return node.awaitOnFollowers(await.revision(), FeedRequest.Await.shorter(timeoutMillis))
+                    .thenApply(FeedResponse.Awaited::withoutPlaces);
         }
-        throw new AssertionError("unhandled question: " + question);
+        throw new AssertionError("unhandled question: " + request);
     }
 
-    private CompletionStage<Reply> write(FeedLink link, Question.Write write, long timeoutMillis) {
+    private CompletionStage<FeedResponse> write(FeedLink link, FeedRequest.Write write, long timeoutMillis) {
         if (!write.cluster().equals(node.status().identity().clusterId())) {
-            return CompletableFuture.completedFuture(new Reply.Failed(Reply.QuestionFailure.OUTCOME_UNKNOWN,
+            return CompletableFuture.completedFuture(new FeedResponse.Failed(FeedResponse.FailureCause.OUTCOME_UNKNOWN,
                     "the cluster was recovered or restored since this write began"));
         }
         FollowersWrites.Purpose purpose = write.isCopy() ? FollowersWrites.Purpose.COPY : FollowersWrites.Purpose.WRITE;
         long deadlineMillis = loop.nowMillis() + timeoutMillis;
         return writes.accepted(link.name(), write.command().toArray(), purpose, timeoutMillis)
                 .thenCompose(accepted -> node.propose(accepted.command(), Math.max(1, deadlineMillis - loop.nowMillis()))
-                        .thenApply(outcome -> new Reply.Written(place(), Bytes.wrap(OutcomeCodec.encode(outcome)),
-                                accepted.verdicts())));
+                        .thenApply(
+                                outcome -> new FeedResponse.Written(clusterRevision(), Bytes.wrap(OutcomeCodec.encode(outcome)),
+                                        accepted.verdicts())));
     }
 
-    private CompletionStage<Reply> read(FeedLink link, Question.Read read, long timeoutMillis) {
+    private CompletionStage<FeedResponse> read(FeedLink link, FeedRequest.Read read, long timeoutMillis) {
         CompletionStage<Verdicts> checked = read.command() == null ? CompletableFuture.completedFuture(Verdicts.NOT_ASKED)
                 : writes.accepted(link.name(), read.command().toArray(), FollowersWrites.Purpose.DRY_RUN, timeoutMillis)
                         .thenApply(FollowersWrites.Accepted::verdicts);
         return checked.thenCompose(verdicts -> node.readLinearizable(timeoutMillis)
-                .thenApply(state -> new Reply.ReadAt(place(), verdicts)));
+                .thenApply(state -> new FeedResponse.ReadAt(clusterRevision(), verdicts)));
     }
 
     /** Where the state of this member is now: it shows what was written or read through it. */
-    private Place place() {
+    private ClusterRevision clusterRevision() {
         ClusterId cluster = node.status().identity().clusterId();
         if (cluster == null) {
             throw new IllegalStateException("a node without a cluster has answered");
         }
-        return new Place(cluster, node.state().revision());
+        return new ClusterRevision(cluster, node.state().revision());
     }
 
     /** Closes the port and all links. From any thread; completes on the loop. */

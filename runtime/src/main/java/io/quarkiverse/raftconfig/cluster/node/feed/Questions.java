@@ -10,27 +10,27 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects;
 import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
-import io.quarkiverse.raftconfig.cluster.follow.Question;
-import io.quarkiverse.raftconfig.cluster.follow.Reply;
-import io.quarkiverse.raftconfig.cluster.follow.Ticket;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.follow.ReturnAddress;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 
 /** What the application of a follower asks the members. Lives on the loop; questions can come from any thread. */
 final class Questions {
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private final Consumer<FollowInput> inputs;
-    private final Map<Ticket, CompletableFuture<Reply>> open = new TreeMap<>();
+    private final Map<ReturnAddress, CompletableFuture<FeedResponse>> open = new TreeMap<>();
     private final AtomicInteger writes = new AtomicInteger();
     private final AtomicInteger reads = new AtomicInteger();
     private long last;
     /** Why nothing can be asked now; null if it can. */
     private @Nullable String obstacle = "this node does not follow a member yet";
 
-    Questions(Loop loop, Consumer<FollowInput> inputs) {
+    Questions(NodeEventLoop loop, Consumer<FollowInput> inputs) {
         this.loop = loop;
         this.inputs = inputs;
     }
@@ -45,27 +45,27 @@ final class Questions {
      *
      * @return fails with a {@link RequestFailedException}
      */
-    <R extends Reply> CompletionStage<R> ask(Question question, long timeoutMillis, Class<R> type) {
-        AtomicInteger inProgress = question instanceof Question.Write ? writes : reads;
+    <R extends FeedResponse> CompletionStage<R> ask(FeedRequest request, long timeoutMillis, Class<R> type) {
+        AtomicInteger inProgress = request instanceof FeedRequest.Write ? writes : reads;
         inProgress.incrementAndGet();
-        return CompletableFuture.completedFuture(question)
+        return CompletableFuture.completedFuture(request)
                 .thenComposeAsync(asked -> ask(asked, timeoutMillis), loop::execute)
-                .thenApply(reply -> resultOf(reply, type)).whenComplete((done, failure) -> inProgress.decrementAndGet());
+                .thenApply(response -> resultOf(response, type)).whenComplete((done, failure) -> inProgress.decrementAndGet());
     }
 
-    private CompletableFuture<Reply> ask(Question question, long timeoutMillis) {
+    private CompletableFuture<FeedResponse> ask(FeedRequest request, long timeoutMillis) {
         if (obstacle != null) {
             throw new RequestFailedException(RequestFailure.NO_LEADER, obstacle);
         }
-        Ticket ticket = new Ticket(Ticket.OWN, ++last);
-        CompletableFuture<Reply> reply = new CompletableFuture<>();
-        open.put(ticket, reply);
-        inputs.accept(new FollowInput.Ask(ticket, timeoutMillis, question));
-        return reply;
+        ReturnAddress returnAddress = new ReturnAddress(ReturnAddress.OWN, ++last);
+        CompletableFuture<FeedResponse> response = new CompletableFuture<>();
+        open.put(returnAddress, response);
+        inputs.accept(new FollowInput.Ask(returnAddress, timeoutMillis, request));
+        return response;
     }
 
-    private static <R extends Reply> R resultOf(Reply reply, Class<R> type) {
-        if (reply instanceof Reply.Failed failed) {
+    private static <R extends FeedResponse> R resultOf(FeedResponse response, Class<R> type) {
+        if (response instanceof FeedResponse.Failed failed) {
             throw new RequestFailedException(switch (failed.kind()) {
                 case UNAVAILABLE -> RequestFailure.NO_LEADER;
                 case OUTCOME_UNKNOWN -> RequestFailure.OUTCOME_UNKNOWN;
@@ -74,22 +74,23 @@ final class Questions {
                 case REFUSED -> RequestFailure.CONFLICT;
             }, failed.reason());
         }
-        if (!type.isInstance(reply)) {
+        if (!type.isInstance(response)) {
             throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, "a member has answered another question");
         }
-        return type.cast(reply);
+        return type.cast(response);
     }
 
     /** Returns whether this was the answer to a question of this application. */
     boolean answered(FollowEffects.Answered answer) {
-        CompletableFuture<Reply> asked = open.remove(answer.ticket());
-        return asked != null && asked.complete(answer.reply());
+        CompletableFuture<FeedResponse> asked = open.remove(answer.returnAddress());
+        return asked != null && asked.complete(answer.response());
     }
 
     /** All open questions fail, and all that come later. */
     void stop(String reason) {
         obstacle = reason;
-        List.copyOf(open.values()).forEach(it -> it.complete(new Reply.Failed(Reply.QuestionFailure.OUTCOME_UNKNOWN, reason)));
+        List.copyOf(open.values())
+                .forEach(it -> it.complete(new FeedResponse.Failed(FeedResponse.FailureCause.OUTCOME_UNKNOWN, reason)));
         open.clear();
     }
 

@@ -13,18 +13,18 @@ import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects;
 import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
-import io.quarkiverse.raftconfig.cluster.follow.Following;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Packets;
+import io.quarkiverse.raftconfig.cluster.follow.FollowerProtocol;
+import io.quarkiverse.raftconfig.cluster.follow.FrameFragmenter;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
-/** Carries out what {@link Following} decides about its sources. Lives on the loop. */
+/** Carries out what {@link FollowerProtocol} decides about its sources. Lives on the loop. */
 final class Sources {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".node.feed.Sources");
 
@@ -33,10 +33,10 @@ final class Sources {
 
     /** See {@link FollowerNode#firstAnswer}. */
     final CompletableFuture<Void> firstAnswer = new CompletableFuture<>();
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private final FeedTransport transport;
     private final Consumer<FollowInput> inputs;
-    private final BiConsumer<FeedLink, Frame> questions;
+    private final BiConsumer<FeedLink, FeedFrame> questions;
     private final Set<Long> dialling = new HashSet<>();
     /** The addresses of the settings at which no attempt has failed yet. */
     private final Set<String> untried = new HashSet<>();
@@ -48,7 +48,8 @@ final class Sources {
     private volatile boolean isWithdrawn;
 
     /** @param questions gets what sources ask or let this node try, and the link of the one that does */
-    Sources(Loop loop, FeedTransport transport, Consumer<FollowInput> inputs, BiConsumer<FeedLink, Frame> questions) {
+    Sources(NodeEventLoop loop, FeedTransport transport, Consumer<FollowInput> inputs,
+            BiConsumer<FeedLink, FeedFrame> questions) {
         this.questions = questions;
         this.loop = loop;
         this.transport = transport;
@@ -93,7 +94,7 @@ final class Sources {
         for (FollowEffects.Send send : effects.send()) {
             FeedLink link = links.get(send.link());
             if (link != null) {
-                Packets.of(send.frame()).forEach(link::send);
+                FrameFragmenter.of(send.frame()).forEach(link::send);
             }
         }
     }
@@ -136,24 +137,24 @@ final class Sources {
         }
     }
 
-    private void noteAdmission(Frame frame) {
-        if (frame instanceof Frame.Rejected) {
+    private void noteAdmission(FeedFrame frame) {
+        if (frame instanceof FeedFrame.Rejected) {
             isWithdrawn = true;
             firstAnswer.completeExceptionally(new IllegalStateException(WITHDRAWN));
-        } else if (frame instanceof Frame.Alive) {
+        } else if (frame instanceof FeedFrame.Alive) {
             isWithdrawn = false;
             firstAnswer.complete(null);
         }
     }
 
     private FeedLink.Listener listener(long number, FeedLink link) {
-        Packets packets = new Packets();
+        FrameFragmenter fragmenter = new FrameFragmenter();
         return new FeedLink.Listener() {
             @Override
             public void received(byte[] packet) {
                 try {
-                    Frame frame = packets.received(packet);
-                    if (frame instanceof Frame.Ask || frame instanceof Frame.Try) {
+                    FeedFrame frame = fragmenter.received(packet);
+                    if (frame instanceof FeedFrame.Ask || frame instanceof FeedFrame.Try) {
                         questions.accept(link, frame);
                     } else if (frame != null) {
                         noteAdmission(frame);

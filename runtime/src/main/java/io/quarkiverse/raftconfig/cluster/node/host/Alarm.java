@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.cluster.node.host;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 
 /**
  * Runs a task at a time that is changed often, and mostly to later. This costs nothing: the timer stays scheduled, and is
@@ -11,18 +11,18 @@ import io.quarkiverse.raftconfig.cluster.ports.Loop;
 public final class Alarm {
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private final Runnable task;
     private long dueMillis = NEVER;
     private long armedMillis = NEVER;
-    private Loop.@Nullable Timer timer;
+    private NodeEventLoop.@Nullable Timer timer;
 
-    public Alarm(Loop loop, Runnable task) {
+    public Alarm(NodeEventLoop loop, Runnable task) {
         this.loop = loop;
         this.task = task;
     }
 
-    /** @param atMillis on the clock of {@link Loop#nowMillis}; {@link Long#MAX_VALUE} for never */
+    /** @param atMillis on the clock of {@link NodeEventLoop#nowMillis}; {@link Long#MAX_VALUE} for never */
     public void setTo(long atMillis) {
         dueMillis = atMillis;
         if (atMillis < armedMillis) {

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -50,7 +50,7 @@ public final class Appender {
             .thenComparingLong(Position::term);
 
     private final CoreHost host;
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private final LogClock clock;
     private final FirstLevelClock firstLevelClock;
     private final NodeSettings settings;
@@ -79,7 +79,7 @@ public final class Appender {
     private record Appended(@Nullable CompletableFuture<AppliedCommand> answer, StoreCapacity.Claim claim) {
     }
 
-    public Appender(CoreHost host, Loop loop, Deadlines deadlines, NodeSettings settings, ConfigState state) {
+    public Appender(CoreHost host, NodeEventLoop loop, Deadlines deadlines, NodeSettings settings, ConfigState state) {
         this.host = host;
         this.loop = loop;
         this.open = new OpenRequests(deadlines);
@@ -94,7 +94,7 @@ public final class Appender {
      * Stamps {@code command}, if it changes properties, with the time, and keeps it until {@link #flush}. To be called on the
      * leader.
      *
-     * @param deadlineMillis on the clock of {@link Loop#nowMillis}
+     * @param deadlineMillis on the clock of {@link NodeEventLoop#nowMillis}
      * @return fails with {@link RequestFailedException}: of kind {@code OUTCOME_UNKNOWN} at the deadline, or if a snapshot took
      *         the place of the entry; of any other if the command is certainly not committed
      */

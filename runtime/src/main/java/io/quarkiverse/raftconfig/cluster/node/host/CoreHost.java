@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
@@ -39,7 +39,7 @@ public final class CoreHost {
     private static final int COMMIT_INDEX_DELAY_MILLIS = 100;
 
     private final ReplicaId self;
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private final StoreWriter writer;
     private final PeerTransport transport;
     private final Availability availability;
@@ -69,7 +69,7 @@ public final class CoreHost {
     private record Handlers(Applier applier, SnapshotEffects snapshots, Runnable onStep) {
     }
 
-    public CoreHost(RaftCore core, ReplicaId self, Loop loop, StoreWriter writer, PeerTransport transport,
+    public CoreHost(RaftCore core, ReplicaId self, NodeEventLoop loop, StoreWriter writer, PeerTransport transport,
             Availability availability, ClusterAffiliation affiliation) {
         this.core = core;
         this.self = self;

@@ -2,21 +2,21 @@ package io.quarkiverse.raftconfig.cluster.node.host;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 
 /** The timeouts of all requests, with one timer. Lives on the loop. */
 public final class Deadlines {
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private final OrderedTasks expirations = new OrderedTasks();
     private final Alarm alarm;
     private @Nullable Runnable onEmpty;
 
-    public Deadlines(Loop loop) {
+    public Deadlines(NodeEventLoop loop) {
         this.loop = loop;
         this.alarm = new Alarm(loop, this::expire);
     }
 
-    /** @param atMillis on the clock of {@link Loop#nowMillis} */
+    /** @param atMillis on the clock of {@link NodeEventLoop#nowMillis} */
     public OrderedTasks.Slot add(long atMillis, Runnable expired) {
         OrderedTasks.Slot slot = expirations.add(atMillis, expired);
         alarm.setToEarlierOf(atMillis);

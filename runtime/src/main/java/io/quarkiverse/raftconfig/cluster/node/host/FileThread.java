@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 
 /**
  * Runs tasks on the thread that reads and writes snapshot files, and their results on the loop. When the node has stopped, both
@@ -22,7 +22,7 @@ public final class FileThread {
     private static final int STANDSTILL_MINUTES_MAX = 10;
 
     private final Executor files;
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private final Consumer<Throwable> onFailure;
     private final Alarm minute;
     private long given;
@@ -32,7 +32,7 @@ public final class FileThread {
     private int minutesWithoutStep;
 
     /** @param onFailure called on the loop if the disk has failed */
-    public FileThread(Executor files, Loop loop, Consumer<Throwable> onFailure) {
+    public FileThread(Executor files, NodeEventLoop loop, Consumer<Throwable> onFailure) {
         this.files = files;
         this.loop = loop;
         this.onFailure = onFailure;

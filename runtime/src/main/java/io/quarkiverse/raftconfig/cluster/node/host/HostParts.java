@@ -1,14 +1,15 @@
 package io.quarkiverse.raftconfig.cluster.node.host;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /** The objects that most parts of a node need. */
-public record HostParts(ReplicaId self, NodeSettings settings, Loop loop, WorkTimes times, RaftStore store, StoreWriter writer,
+public record HostParts(ReplicaId self, NodeSettings settings, NodeEventLoop loop, WorkTimeMetrics times, RaftStore store,
+        StoreWriter writer,
         PeerTransport transport, CoreHost host, Applier applier, Appender appender, StateWaits waits, Deadlines deadlines,
         Availability availability, ClusterAffiliation affiliation) {
 }

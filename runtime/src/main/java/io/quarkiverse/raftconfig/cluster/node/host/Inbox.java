@@ -4,19 +4,19 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 
 /**
  * Brings calls from any thread to the loop. All that have arrived run in one turn, so that their requests can be sent together.
  */
 public final class Inbox {
-    private final Loop loop;
+    private final NodeEventLoop loop;
     private final Runnable afterwards;
     private final Queue<Runnable> calls = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean turnIsDue = new AtomicBoolean();
 
     /** @param afterwards runs on the loop after the calls of one turn */
-    public Inbox(Loop loop, Runnable afterwards) {
+    public Inbox(NodeEventLoop loop, Runnable afterwards) {
         this.loop = loop;
         this.afterwards = afterwards;
     }

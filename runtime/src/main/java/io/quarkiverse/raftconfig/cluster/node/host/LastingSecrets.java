@@ -7,11 +7,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.Command;
-import io.quarkiverse.raftconfig.properties.state.InSession;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /**
@@ -51,8 +51,9 @@ final class LastingSecrets {
     }
 
     private static @Nullable Transaction transactionIn(Command command) {
-        return (command instanceof InSession inSession ? inSession.write() : command) instanceof Transaction transaction
-                ? transaction
-                : null;
+        return (command instanceof SessionCommand sessionCommand ? sessionCommand.write()
+                : command) instanceof Transaction transaction
+                        ? transaction
+                        : null;
     }
 }

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.node.host;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -9,7 +9,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
 public abstract class NodePart {
     protected final HostParts parts;
     protected final ReplicaId self;
-    protected final Loop loop;
+    protected final NodeEventLoop loop;
     protected final RaftStore store;
     protected final StoreWriter writer;
     protected final PeerTransport transport;

@@ -14,10 +14,10 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.raft.Entry;
 
 /**
@@ -38,8 +38,8 @@ public final class StoreWriter {
 
     private final RaftStore store;
     private final Executor lane;
-    private final Loop loop;
-    private final WorkTimes times;
+    private final NodeEventLoop loop;
+    private final WorkTimeMetrics times;
     private final Runnable onCommit;
     private final Consumer<Throwable> onFailure;
 
@@ -65,7 +65,7 @@ public final class StoreWriter {
      * @param onCommit runs on the loop when a commit is durable, after the callbacks of its writes
      * @param onFailure runs on the loop when the store has failed. Nothing becomes durable after that
      */
-    public StoreWriter(RaftStore store, Executor lane, Loop loop, WorkTimes times, Runnable onCommit,
+    public StoreWriter(RaftStore store, Executor lane, NodeEventLoop loop, WorkTimeMetrics times, Runnable onCommit,
             Consumer<Throwable> onFailure) {
         this.store = store;
         this.lane = lane;
@@ -166,7 +166,7 @@ public final class StoreWriter {
         if (!writes.isEmpty()) {
             long begun = times.begin();
             store.persist(StoreWrite.merged(writes));
-            times.end(WorkTimes.Work.DISK_SYNC, "", begun);
+            times.end(WorkTimeMetrics.Work.DISK_SYNC, "", begun);
         }
         return group.stream().map(job -> job.work.get()).toList();
     }

@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
 import io.quarkiverse.raftconfig.cluster.node.host.DurabilityFence;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
@@ -64,7 +64,7 @@ public final class FoundingHost extends NodePart {
 
     /** As stored. A node that belongs to a cluster only shows this to others, whatever its settings list. */
     private static Founding founding(RaftStore store, NodeSettings settings, RandomGenerator random) {
-        Identity identity = store.identity();
+        NodeIdentity identity = store.identity();
         // A node that joins lists no founders of its own. For others that found a cluster it counts as a member of one.
         boolean blank = identity.clusterId() == null && !Joining.isFor(identity, settings);
         SortedSet<NodeId> listed = new TreeSet<>(settings.members().keySet());

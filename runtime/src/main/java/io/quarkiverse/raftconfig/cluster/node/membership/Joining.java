@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.ports.Identity;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
+import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
@@ -57,7 +57,7 @@ final class Joining extends NodePart {
     }
 
     /** Whether the node of {@code identity} asks to become a member, and does not found a cluster. */
-    static boolean isFor(Identity identity, NodeSettings settings) {
+    static boolean isFor(NodeIdentity identity, NodeSettings settings) {
         return identity.clusterId() == null && !settings.membership().join().isEmpty()
                 && !settings.members().containsKey(identity.nodeId());
     }

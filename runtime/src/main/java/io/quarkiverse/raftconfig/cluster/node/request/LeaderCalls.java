@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
 import io.quarkiverse.raftconfig.cluster.node.host.OrderedTasks;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -70,7 +70,7 @@ final class LeaderCalls extends NodePart {
     }
 
     /**
-     * @param deadlineMillis on the clock of {@link Loop#nowMillis}
+     * @param deadlineMillis on the clock of {@link NodeEventLoop#nowMillis}
      * @return fails with {@link RequestFailedException}: of kind {@code OUTCOME_UNKNOWN} if it may have been done, or may
      *         yet be; of any other if it was certainly not done
      */

@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.ports.WriteTracer;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
@@ -128,7 +128,7 @@ final class LeaderService extends NodePart {
 
     private static void end(WriteTracer.Span span, Appender.@Nullable AppliedCommand applied, @Nullable Throwable failure) {
         Outcome result = applied == null ? null : applied.outcome();
-        span.end(WorkTimes.outcome(result, failure), result, applied == null ? 0 : applied.index());
+        span.end(WorkTimeMetrics.outcome(result, failure), result, applied == null ? 0 : applied.index());
     }
 
     private CompletionStage<PeerResponse> read(PeerRequest.ReadIndex read) {

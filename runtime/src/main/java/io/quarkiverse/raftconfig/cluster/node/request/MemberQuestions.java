@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
@@ -51,7 +51,7 @@ public final class MemberQuestions extends NodePart {
      * Asks each member once, and it answers when it shows {@code revision} and its application has the new values. Waits for
      * all members that are connected.
      *
-     * @param deadlineMillis on the clock of {@link Loop#nowMillis}
+     * @param deadlineMillis on the clock of {@link NodeEventLoop#nowMillis}
      * @return for each member that has answered by then, what its application has rejected
      */
     public CompletionStage<SortedMap<NodeId, List<RejectedValues>>> awaitOnMembers(long revision, long deadlineMillis) {
@@ -87,7 +87,7 @@ public final class MemberQuestions extends NodePart {
         CompletableFuture<List<RejectedValues>> caughtUp = catchUp.apply(revision);
         if (!caughtUp.isDone()) {
             var unused = caughtUp
-                    .whenComplete((places, failure) -> Loop.unlessStopped(() -> loop.execute(waits::checkConditions)));
+                    .whenComplete((places, failure) -> NodeEventLoop.unlessStopped(() -> loop.execute(waits::checkConditions)));
         }
         return waits.until(caughtUp::isDone, deadlineMillis).thenApply(reason -> {
             if (reason != null || caughtUp.isCompletedExceptionally()) {

@@ -14,17 +14,18 @@ import io.quarkiverse.raftconfig.cluster.ports.TraceContext;
 import io.quarkiverse.raftconfig.cluster.ports.WriteTracer;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.InSession;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
- * Forwards a write to the leader, or appends it if this node leads. A write in a session ({@link InSession}) is applied only
+ * Forwards a write to the leader, or appends it if this node leads. A write in a session ({@link SessionCommand}) is applied
+ * only
  * once, however often it arrives. So it is repeated even if the outcome of an earlier attempt is unknown.
  */
 record WriteToLeader(HostParts parts, Command command,
@@ -54,7 +55,7 @@ record WriteToLeader(HostParts parts, Command command,
 
     @Override
     public boolean isRepeatable() {
-        return command instanceof InSession;
+        return command instanceof SessionCommand;
     }
 
     @Override

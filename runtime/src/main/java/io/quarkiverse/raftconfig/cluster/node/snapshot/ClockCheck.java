@@ -4,7 +4,7 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -17,11 +17,11 @@ final class ClockCheck {
     private static final long AGREEMENT_MILLIS = 5_000;
 
     private final NodeId self;
-    private final Loop loop;
+    private final NodeEventLoop loop;
     /** The nodes whose clocks differed in the last comparison, and by how much they were ahead. */
     private final SortedMap<NodeId, Long> aheadMillis = new TreeMap<>();
 
-    ClockCheck(NodeId self, Loop loop) {
+    ClockCheck(NodeId self, NodeEventLoop loop) {
         this.self = self;
         this.loop = loop;
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.node.host.FileThread;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimes;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.raft.Input;
@@ -109,7 +109,7 @@ final class SnapshotTaker extends NodePart {
                 image.writeTo(counting);
                 sizeBytes[0] = counting.count;
             });
-            parts.times().end(WorkTimes.Work.SNAPSHOT, "", begun);
+            parts.times().end(WorkTimeMetrics.Work.SNAPSHOT, "", begun);
             return () -> fileWritten(point, sizeBytes[0], appliedBytes);
         });
     }

@@ -4,16 +4,16 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.follow.Frame;
-import io.quarkiverse.raftconfig.cluster.follow.Frame.Step;
-import io.quarkiverse.raftconfig.cluster.follow.Tally;
-import io.quarkiverse.raftconfig.cluster.ports.Loop;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
+import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
 import io.quarkiverse.raftconfig.cluster.trial.LocalInstance;
-import io.quarkiverse.raftconfig.cluster.trial.Participant;
+import io.quarkiverse.raftconfig.cluster.trial.TrialParticipant;
 
 /**
- * Carries out what {@link Participant} decides: lets the local application try values and check its health. Thread-safe.
+ * Carries out what {@link TrialParticipant} decides: lets the local application try values and check its health. Thread-safe.
  */
 public final class ParticipantHost {
     private static final long TICK_MILLIS = 1_000;
@@ -22,11 +22,11 @@ public final class ParticipantHost {
 
     private final String node;
     private final long number;
-    private final Loop loop;
-    private final TrialNotes notes;
+    private final NodeEventLoop loop;
+    private final TrialLog trialLog;
     private @Nullable Application application;
-    private @Nullable Participant participant;
-    private Frame.@Nullable Try tries;
+    private @Nullable TrialParticipant participant;
+    private FeedFrame.@Nullable Try tries;
     private long keptUntilMillis;
     private boolean isTicking;
     private boolean isSampling;
@@ -35,32 +35,32 @@ public final class ParticipantHost {
      * @param node its name
      * @param number random
      */
-    public ParticipantHost(String node, long number, Loop loop) {
+    public ParticipantHost(String node, long number, NodeEventLoop loop) {
         this.node = node;
         this.number = number;
         this.loop = loop;
-        this.notes = new TrialNotes(node);
+        this.trialLog = new TrialLog(node);
     }
 
     public synchronized void runs(Application application) {
         this.application = application;
-        participant = new Participant(new LocalInstance(node, application.build(), number), application::declares,
+        participant = new TrialParticipant(new LocalInstance(node, application.build(), number), application::declares,
                 loop.limits());
     }
 
     /** Handles a frame from the parent node, and passes it on. Returns the answer. */
-    public Frame.Tried onTry(Frame.Try request, Participant.Below below) {
-        Participant.Reaction reaction;
+    public FeedFrame.Tried onTry(FeedFrame.Try request, TrialParticipant.Below below) {
+        TrialParticipant.Reaction reaction;
         synchronized (this) {
-            Participant present = participant;
+            TrialParticipant present = participant;
             if (present == null) {
-                return new Frame.Tried(request.trial(), request.step(), Tally.SKIPPED);
+                return new FeedFrame.Tried(request.trial(), request.step(), TrialTally.SKIPPED);
             }
             long now = loop.nowMillis();
             reaction = present.onTry(now, request, below.links());
             keptUntilMillis = request.step() == Step.OVER && request.revision() > 0 ? now + WRITTEN_MILLIS : 0;
             if (request.step() == Step.OVER) {
-                notes.ended(request);
+                trialLog.ended(request);
             }
             carryOut(present, now);
             if (present.isInTrial() && !isTicking) {
@@ -71,26 +71,26 @@ public final class ParticipantHost {
         return reaction.answer();
     }
 
-    private synchronized void answered(long link, Frame.Tried tried) {
+    private synchronized void answered(long link, FeedFrame.Tried tried) {
         if (participant != null) {
             participant.answered(loop.nowMillis(), link, tried);
         }
     }
 
-    synchronized Tally tally(long trial) {
-        return participant == null ? Tally.NOBODY : participant.tally(loop.nowMillis(), trial);
+    synchronized TrialTally tally(long trial) {
+        return participant == null ? TrialTally.NOBODY : participant.tally(loop.nowMillis(), trial);
     }
 
-    public synchronized ConductedTrial.@Nullable Failure failureOf(long proposal) {
-        return notes.failureOf(proposal);
+    public synchronized CoordinatedTrial.@Nullable Failure failureOf(long proposal) {
+        return trialLog.failureOf(proposal);
     }
 
     public synchronized boolean wasTried(Revision revision) {
-        return notes.wasTried(revision);
+        return trialLog.wasTried(revision);
     }
 
     private synchronized void tick() {
-        Participant present = participant;
+        TrialParticipant present = participant;
         if (present == null) {
             return;
         }
@@ -106,9 +106,9 @@ public final class ParticipantHost {
         }
     }
 
-    private void carryOut(Participant present, long now) {
-        notes.update(present.trial(), present.about(), present.phase());
-        Frame.Try next = present.tries();
+    private void carryOut(TrialParticipant present, long now) {
+        trialLog.update(present.trial(), present.about(), present.phase());
+        FeedFrame.Try next = present.tries();
         boolean isSame = next == null ? tries == null : tries != null && tries.trial() == next.trial();
         if (!isSame && (next != null || now >= keptUntilMillis)) {
             tries = next;
@@ -118,7 +118,7 @@ public final class ParticipantHost {
         }
     }
 
-    private void sampleHealth(Participant present, long now) {
+    private void sampleHealth(TrialParticipant present, long now) {
         if (application != null && !isSampling) {
             isSampling = true;
             application.sampleHealth(now, present.phase())
@@ -127,7 +127,7 @@ public final class ParticipantHost {
         }
     }
 
-    private synchronized void sampled(Participant present, HealthSample sample) {
+    private synchronized void sampled(TrialParticipant present, HealthSample sample) {
         isSampling = false;
         present.onSample(loop.nowMillis(), sample);
     }

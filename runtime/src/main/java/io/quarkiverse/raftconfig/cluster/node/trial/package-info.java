@@ -1,5 +1,6 @@
 /**
- * Carries out trials, whose algorithm is in {@code cluster.trial}. Start reading at {@link ConductedTrial}, on the member that
+ * Carries out trials, whose algorithm is in {@code cluster.trial}. Start reading at {@link CoordinatedTrial}, on the member
+ * that
  * has the write, and at {@link ParticipantHost}, on each node.
  */
 @NullMarked

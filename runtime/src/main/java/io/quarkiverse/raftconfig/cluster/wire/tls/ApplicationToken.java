@@ -19,7 +19,7 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.state.Scope;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
@@ -27,8 +27,9 @@ import io.quarkiverse.raftconfig.raft.codec.Hkdf;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /**
- * Allows one application to follow a cluster, and to get its {@link Scope}. It works like an authorized key of SSH: the token
- * has a private key, and the store lists the public one ({@link Token}).
+ * Allows one application to follow a cluster, and to get its {@link TokenScope}. It works like an authorized key of SSH: the
+ * token
+ * has a private key, and the store lists the public one ({@code StoredToken}).
  * <p>
  * Its certificate is from a third authority that nodes derive from the secret of the peers. That grants nothing, but strangers
  * fail in the handshake. The token also has the public key of the peers' authority, and a key for the secrets of its scope.
@@ -43,13 +44,13 @@ public final class ApplicationToken {
     /** Of each certificate in such a token. No node id has a space, and the holder can't change its certificate. */
     private static final String SUBJECT = "raft-config application token";
 
-    private final Scope scope;
+    private final TokenScope scope;
     private final PrivateKey privateKey;
     private final X509Certificate certificate;
     private final PublicKey peers;
     private final String secretsKey;
 
-    private ApplicationToken(Scope scope, PrivateKey privateKey, X509Certificate certificate, PublicKey peers,
+    private ApplicationToken(TokenScope scope, PrivateKey privateKey, X509Certificate certificate, PublicKey peers,
             String secretsKey) {
         this.scope = scope;
         this.privateKey = privateKey;
@@ -61,7 +62,7 @@ public final class ApplicationToken {
     /** A new one, with a random key. */
     public static ApplicationToken issue(String peerSecret, String application, List<String> profiles,
             boolean readsSharedSecrets) {
-        Scope scope = new Scope(application, profiles, issuerOf(peerSecret), readsSharedSecrets);
+        TokenScope scope = new TokenScope(application, profiles, issuerOf(peerSecret), readsSharedSecrets);
         try {
             KeyPair keys = PeerAuthority.newKeyPair();
             return new ApplicationToken(scope, keys.getPrivate(),
@@ -72,13 +73,13 @@ public final class ApplicationToken {
         }
     }
 
-    /** The {@link Scope#issuer} of the tokens that are made from {@code peerSecret}. */
+    /** The {@link TokenScope#issuer} of the tokens that are made from {@code peerSecret}. */
     public static String issuerOf(String peerSecret) {
         return HexFormat.of().formatHex(new Hkdf(peerSecret).key("raft-config token issuer 1", ISSUER_BYTES));
     }
 
     /** In the form of {@code secrets.key}. All tokens of one scope have the same. */
-    public static String secretsKeyOf(String peerSecret, Scope scope) {
+    public static String secretsKeyOf(String peerSecret, TokenScope scope) {
         return derived(peerSecret, "raft-config token secrets 1 " + scope.text());
     }
 
@@ -95,7 +96,7 @@ public final class ApplicationToken {
         return text.strip().startsWith(PREFIX);
     }
 
-    /** @throws IllegalArgumentException as {@link FollowToken#parse} */
+    /** @throws IllegalArgumentException as {@link SharedFollowerToken#parse} */
     public static ApplicationToken parse(String text) {
         ByteReader in = new ByteReader(TokenText.content(PREFIX, text));
         if (in.u8() != VERSION) {
@@ -103,7 +104,7 @@ public final class ApplicationToken {
         }
         try {
             KeyFactory keys = KeyFactory.getInstance("EC");
-            return new ApplicationToken(Scope.parse(in.string()),
+            return new ApplicationToken(TokenScope.parse(in.string()),
                     keys.generatePrivate(new PKCS8EncodedKeySpec(in.bytes().toArray())),
                     PeerAuthority.certificate(in.bytes().toArray()),
                     keys.generatePublic(new X509EncodedKeySpec(in.bytes().toArray())), in.string());
@@ -124,7 +125,7 @@ public final class ApplicationToken {
     }
 
     /** As the token says. What the holder gets depends only on the store. */
-    public Scope scope() {
+    public TokenScope scope() {
         return scope;
     }
 
@@ -133,7 +134,7 @@ public final class ApplicationToken {
         return secretsKey;
     }
 
-    /** As {@link Token#key}. */
+    /** As {@code StoredToken.key}. */
     public String key() {
         return Objects.requireNonNull(keyIn(certificate));
     }
@@ -151,8 +152,8 @@ public final class ApplicationToken {
         }
     }
 
-    OneCertificate keyManager() {
-        return new OneCertificate(privateKey, certificate);
+    SingleCertificateKeyManager keyManager() {
+        return new SingleCertificateKeyManager(privateKey, certificate);
     }
 
     /** For the authority that certifies the nodes which serve. Java requires a certificate here, which nothing checks. */

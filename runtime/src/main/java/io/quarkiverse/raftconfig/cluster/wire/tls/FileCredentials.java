@@ -48,9 +48,9 @@ public final class FileCredentials implements PeerCredentials {
 
     /** Those among {@code credentials} that are from files; null if there are none. */
     public static @Nullable FileCredentials in(@Nullable PeerCredentials credentials) {
-        if (credentials instanceof TwoCredentials two) {
-            FileCredentials presented = in(two.presented());
-            return presented != null ? presented : in(two.accepted());
+        if (credentials instanceof MigrationCredentials migration) {
+            FileCredentials presented = in(migration.presented());
+            return presented != null ? presented : in(migration.accepted());
         }
         return credentials instanceof FileCredentials files ? files : null;
     }
@@ -200,7 +200,7 @@ public final class FileCredentials implements PeerCredentials {
         void check() throws CertificateException;
     }
 
-    private final class Trust extends NodeTrust {
+    private final class Trust extends NodeTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
             Generation now = current;

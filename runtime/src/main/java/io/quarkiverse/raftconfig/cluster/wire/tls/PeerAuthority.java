@@ -41,17 +41,18 @@ public final class PeerAuthority {
     private static final int KEY_MATERIAL_BYTES = 48;
     private static final int SERIAL_BYTES = 16;
 
-    private static final byte[] ECDSA_WITH_SHA_256 = Der.of(Der.SEQUENCE,
-            Der.objectIdentifier(0x2a, 0x86, 0x48, 0xce, 0x3d, 0x04, 0x03, 0x02));
-    private static final byte[] COMMON_NAME = Der.objectIdentifier(0x55, 0x04, 0x03);
-    private static final byte[] SUBJECT_ALTERNATIVE_NAME = Der.objectIdentifier(0x55, 0x1d, 0x11);
-    private static final byte[] BASIC_CONSTRAINTS = Der.objectIdentifier(0x55, 0x1d, 0x13);
+    private static final byte[] ECDSA_WITH_SHA_256 = DerWriter.of(DerWriter.SEQUENCE,
+            DerWriter.objectIdentifier(0x2a, 0x86, 0x48, 0xce, 0x3d, 0x04, 0x03, 0x02));
+    private static final byte[] COMMON_NAME = DerWriter.objectIdentifier(0x55, 0x04, 0x03);
+    private static final byte[] SUBJECT_ALTERNATIVE_NAME = DerWriter.objectIdentifier(0x55, 0x1d, 0x11);
+    private static final byte[] BASIC_CONSTRAINTS = DerWriter.objectIdentifier(0x55, 0x1d, 0x13);
     private static final int DNS_NAME = 0x82;
     private static final int VERSION_FIELD = 0xa0;
     private static final int EXTENSIONS_FIELD = 0xa3;
     /** Without an end (RFC 5280, 4.1.2.5), and from the first second of 1970 on: no clock, however wrong, stops a cluster. */
-    private static final byte[] VALIDITY = Der.of(Der.SEQUENCE, Der.text(Der.GENERALIZED_TIME, "19700101000000Z"),
-            Der.text(Der.GENERALIZED_TIME, "99991231235959Z"));
+    private static final byte[] VALIDITY = DerWriter.of(DerWriter.SEQUENCE,
+            DerWriter.text(DerWriter.GENERALIZED_TIME, "19700101000000Z"),
+            DerWriter.text(DerWriter.GENERALIZED_TIME, "99991231235959Z"));
 
     private final PrivateKey key;
     private final PublicKey publicKey;
@@ -118,18 +119,18 @@ public final class PeerAuthority {
 
     /** A certificate for a node, with its id as the only DNS name. */
     X509Certificate certify(NodeId node, PublicKey subjectKey) throws GeneralSecurityException {
-        byte[] names = Der.of(Der.SEQUENCE, Der.text(DNS_NAME, node.value()));
+        byte[] names = DerWriter.of(DerWriter.SEQUENCE, DerWriter.text(DNS_NAME, node.value()));
         return certify(name(node.value()), subjectKey, SUBJECT_ALTERNATIVE_NAME, names);
     }
 
     /** A certificate that names no node, and can't certify others. */
     X509Certificate certifyHolder(String subject, PublicKey subjectKey) throws GeneralSecurityException {
-        return certify(name(subject), subjectKey, BASIC_CONSTRAINTS, Der.of(Der.SEQUENCE));
+        return certify(name(subject), subjectKey, BASIC_CONSTRAINTS, DerWriter.of(DerWriter.SEQUENCE));
     }
 
     /** A certificate by which a node that trusts this authority also trusts the one with the key {@code other}. */
     X509Certificate vouchFor(PublicKey other) throws GeneralSecurityException {
-        return certify(nameOf(other), other, BASIC_CONSTRAINTS, Der.of(Der.SEQUENCE, Der.yes()));
+        return certify(nameOf(other), other, BASIC_CONSTRAINTS, DerWriter.of(DerWriter.SEQUENCE, DerWriter.yes()));
     }
 
     /** RFC 5280, 4.1, with one extension, which is critical. */
@@ -139,12 +140,15 @@ public final class PeerAuthority {
         new SecureRandom().nextBytes(serial);
         // Positive, and of full length.
         serial[0] = (byte) ((serial[0] & 0x3f) | 0x40);
-        byte[] extensions = Der.of(Der.SEQUENCE, Der.of(Der.SEQUENCE, extension, Der.yes(), Der.of(Der.OCTET_STRING, value)));
-        byte[] content = Der.of(Der.SEQUENCE, Der.of(VERSION_FIELD, Der.of(Der.INTEGER, new byte[] { 2 })),
-                Der.of(Der.INTEGER, serial), ECDSA_WITH_SHA_256, name, VALIDITY, subject, subjectKey.getEncoded(),
-                Der.of(EXTENSIONS_FIELD, extensions));
+        byte[] extensions = DerWriter.of(DerWriter.SEQUENCE,
+                DerWriter.of(DerWriter.SEQUENCE, extension, DerWriter.yes(), DerWriter.of(DerWriter.OCTET_STRING, value)));
+        byte[] content = DerWriter.of(DerWriter.SEQUENCE,
+                DerWriter.of(VERSION_FIELD, DerWriter.of(DerWriter.INTEGER, new byte[] { 2 })),
+                DerWriter.of(DerWriter.INTEGER, serial), ECDSA_WITH_SHA_256, name, VALIDITY, subject, subjectKey.getEncoded(),
+                DerWriter.of(EXTENSIONS_FIELD, extensions));
         return certificate(
-                Der.of(Der.SEQUENCE, content, ECDSA_WITH_SHA_256, Der.of(Der.BIT_STRING, new byte[1], sign(key, content))));
+                DerWriter.of(DerWriter.SEQUENCE, content, ECDSA_WITH_SHA_256,
+                        DerWriter.of(DerWriter.BIT_STRING, new byte[1], sign(key, content))));
     }
 
     static X509Certificate certificate(byte[] encoded) throws GeneralSecurityException {
@@ -160,6 +164,7 @@ public final class PeerAuthority {
     }
 
     private static byte[] name(String commonName) {
-        return Der.of(Der.SEQUENCE, Der.of(Der.SET, Der.of(Der.SEQUENCE, COMMON_NAME, Der.text(Der.UTF8_STRING, commonName))));
+        return DerWriter.of(DerWriter.SEQUENCE, DerWriter.of(DerWriter.SET,
+                DerWriter.of(DerWriter.SEQUENCE, COMMON_NAME, DerWriter.text(DerWriter.UTF8_STRING, commonName))));
     }
 }

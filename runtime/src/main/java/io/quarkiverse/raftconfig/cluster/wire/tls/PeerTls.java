@@ -15,12 +15,12 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * @param token the shared one, for a follower without a secret or certificate; null for none
  * @param applicationToken in its place; null for none
  * @param files the certificate files; null for none. With a secret too, the cluster moves from one to the other, see
- *        {@link TwoCredentials}
+ *        {@link MigrationCredentials}
  * @param namesNodes whether a certificate from a file identifies one node, by its DNS name, and not all of the cluster
  * @param plainText whether nodes may communicate without TLS
  * @param acceptsSharedToken whether followers of this node may use the shared token, or plain text
  */
-public record PeerTls(@Nullable String secret, @Nullable String previousSecret, @Nullable FollowToken token,
+public record PeerTls(@Nullable String secret, @Nullable String previousSecret, @Nullable SharedFollowerToken token,
         @Nullable ApplicationToken applicationToken, @Nullable TlsFiles files, boolean namesNodes, boolean plainText,
         boolean acceptsSharedToken) {
 
@@ -51,7 +51,7 @@ public record PeerTls(@Nullable String secret, @Nullable String previousSecret, 
         if (ofSecret == null || ofFiles == null) {
             return ofSecret == null ? ofFiles : ofSecret;
         }
-        return secret != null ? new TwoCredentials(ofSecret, ofFiles) : new TwoCredentials(ofFiles, ofSecret);
+        return secret != null ? new MigrationCredentials(ofSecret, ofFiles) : new MigrationCredentials(ofFiles, ofSecret);
     }
 
     /** Whether this node can prove that it may follow others, or need not. */

@@ -33,7 +33,8 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * new          new                         new
  * </pre>
  *
- * The holders of the {@link FollowToken} have an authority of their own, and those of an {@link ApplicationToken} another.
+ * The holders of the {@link SharedFollowerToken} have an authority of their own, and those of an {@link ApplicationToken}
+ * another.
  * Only a followers' port accepts these. So they can follow, and nobody follows them:
  *
  * <pre>
@@ -89,7 +90,8 @@ public record SecretCredentials(X509ExtendedKeyManager keyManager, X509ExtendedT
                 chain.add(previous.vouchFor(authority.publicKey()));
                 anchors.add(previous.anchor());
             }
-            OneCertificate certificate = new OneCertificate(own.getPrivate(), chain.toArray(X509Certificate[]::new));
+            SingleCertificateKeyManager certificate = new SingleCertificateKeyManager(own.getPrivate(),
+                    chain.toArray(X509Certificate[]::new));
             X509ExtendedTrustManager peers = trust(anchors);
             if (!withFollowers) {
                 return new SecretCredentials(certificate, peers, peers);
@@ -97,7 +99,7 @@ public record SecretCredentials(X509ExtendedKeyManager keyManager, X509ExtendedT
             for (String accepted : previousSecret == null ? List.of(secret) : List.of(secret, previousSecret)) {
                 anchors.add(ApplicationToken.authorityOf(accepted).anchor());
                 if (acceptsSharedToken) {
-                    anchors.add(FollowToken.followersOf(accepted).anchor());
+                    anchors.add(SharedFollowerToken.followersOf(accepted).anchor());
                 }
             }
             return new SecretCredentials(certificate, peers, trust(anchors));
@@ -110,12 +112,13 @@ public record SecretCredentials(X509ExtendedKeyManager keyManager, X509ExtendedT
      * For a node that has only the shared token. It can follow. It has no lasting identity: the name in its certificate is for
      * logs only, and a holder of that token can choose any.
      */
-    public static SecretCredentials of(FollowToken token, NodeId self) {
+    public static SecretCredentials of(SharedFollowerToken token, NodeId self) {
         try {
             PeerAuthority authority = token.followers();
             KeyPair own = PeerAuthority.newKeyPair();
             X509ExtendedTrustManager peers = trust(Set.of(new TrustAnchor(authority.vouchFor(token.peers()), null)));
-            return new SecretCredentials(new OneCertificate(own.getPrivate(), authority.certify(self, own.getPublic())), peers,
+            return new SecretCredentials(
+                    new SingleCertificateKeyManager(own.getPrivate(), authority.certify(self, own.getPublic())), peers,
                     peers);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java can't make the certificates for TLS with a follow token", e);
@@ -137,7 +140,7 @@ public record SecretCredentials(X509ExtendedKeyManager keyManager, X509ExtendedT
      * some tenths of a second at its first connection. For another thread, while the store opens.
      */
     public static void warmUp() {
-        var unused = Tls.rehearse(of("nobody has this secret", null, new NodeId("nobody")));
+        var unused = TlsContexts.rehearse(of("nobody has this secret", null, new NodeId("nobody")));
     }
 
     /** Accepts what these authorities have certified. */

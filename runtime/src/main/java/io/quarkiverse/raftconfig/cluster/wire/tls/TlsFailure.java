@@ -35,7 +35,7 @@ public final class TlsFailure {
     }
 
     private static @Nullable String ofOne(Throwable cause) {
-        if (Tls.wasAnsweredInPlainText(cause)) {
+        if (TlsContexts.wasAnsweredInPlainText(cause)) {
             return IN_PLAIN_TEXT;
         } else if (cause instanceof CertificateException) {
             return ofCertificate(cause);

@@ -24,7 +24,8 @@ final class TokenText {
     static byte[] content(String prefix, String text) {
         String stripped = text.strip();
         if (!stripped.startsWith(prefix)) {
-            throw new IllegalArgumentException("does not begin with " + ApplicationToken.PREFIX + " or " + FollowToken.PREFIX);
+            throw new IllegalArgumentException(
+                    "does not begin with " + ApplicationToken.PREFIX + " or " + SharedFollowerToken.PREFIX);
         }
         byte[] all;
         try {

@@ -97,7 +97,7 @@ class SecretCredentialsTest {
     @Test
     void shakesHandsWithItself() throws Exception {
         SecretCredentials a = SecretCredentials.of(NEW, OLD, A);
-        SSLSession session = Tls.rehearse(a);
+        SSLSession session = TlsContexts.rehearse(a);
 
         assertThat(session.getProtocol()).isEqualTo("TLSv1.3");
         assertThat(session.getPeerCertificates()[0]).isEqualTo(chain(a)[0]);

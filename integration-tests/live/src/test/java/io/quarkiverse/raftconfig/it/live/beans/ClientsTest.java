@@ -36,7 +36,7 @@ import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.it.live.Api;
 import io.quarkiverse.raftconfig.it.live.Stock;
-import io.quarkiverse.raftconfig.runtime.live.ConfigContext;
+import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ClientProxy;
@@ -265,7 +265,7 @@ class ClientsTest {
         // given a round that can't end
         payment();
         store.apply(Changes.put(Map.of("drawer.opening", "1h", "till.debit", "1", "till.credit", "1")));
-        await().atMost(ONE_MINUTE).until(() -> ConfigContext.ofApplication().creating().contains("Drawer"));
+        await().atMost(ONE_MINUTE).until(() -> ConfigScopeContext.ofApplication().creating().contains("Drawer"));
 
         // then calls are answered meanwhile, by the old instances
         assertThat(payment()).isEqualTo("0 0 /first/echo null");

@@ -1,0 +1,101 @@
+package io.quarkiverse.raftconfig.deployment.beans;
+
+import java.util.regex.Pattern;
+
+import org.jboss.jandex.DotName;
+
+/** What is known about the JDK and common libraries. Whatever is not listed here makes a bean stay. */
+enum KnownSafeTypes {
+    /** Types without state and identity. */
+    VALUE("java.lang.(String|Boolean|Byte|Character|Short|Integer|Long|Float|Double|Class|Enum)",
+            "java.math.*", "java.net.UR[IL]", "java.nio.charset.Charset", "java.nio.file.Path", "java.time.*",
+            "java.util.(Currency|Locale|Optional(Double|Int|Long)|regex.Pattern)",
+            "(java.util.logging|org.jboss.logging|org.slf4j|org.apache.logging.log4j).Logger"),
+
+    /**
+     * Harmless types of properties, besides those of {@link #VALUE}. {@link ReloadSafetyAnalyzer} finds changes of the
+     * collections.
+     */
+    CONVERTED("java.util.(Optional|List|Set|Map|UUID)", "java.io.File", "java.net.Inet[A-Za-z46]*Address",
+            "java.util.logging.Level", "io.quarkus.runtime.configuration.MemorySize", "io.smallrye.common.net.CidrAddress",
+            "(org.eclipse.microprofile|io.smallrye).config.ConfigValue"),
+
+    /** Classes whose methods only compute a result, besides those of {@link #VALUE}. */
+    FUNCTIONS("java.lang.(Object|Record|Math|StringBuilder|CharSequence|reflect.Member|[A-Za-z]+Exception)",
+            "java.nio.file.Paths", "java.util.(Objects|Optional|Arrays|Collections?|List|Set|Map|Map$Entry|Iterator)",
+            "java.util.(Base64|Base64$[A-Za-z]+|stream.*|concurrent.TimeUnit)", "kotlin.jvm.internal.Intrinsics",
+            "org.slf4j.LoggerFactory", "org.apache.logging.log4j.LogManager", "io.quarkus.logging.Log",
+            "io.quarkus.runtime.configuration.MemorySize", "jakarta.enterprise.inject.spi.(InjectionPoint|Bean)"),
+
+    /** The methods of such classes that return something else each time. */
+    CHANGING("now", "instant", "millis", "random", "generate"),
+
+    /** The methods that change a collection. */
+    MUTATOR("(add|put|remove|retain|replace|compute)[A-Za-z]*", "clear|merge|set|sort|shuffle|rotate|reverse|swap|fill"),
+
+    /** Classes that read the configuration. */
+    CONFIG("org.eclipse.microprofile.config.Config(Provider|Value)?", "io.smallrye.config.(SmallRye)?Config"),
+
+    /** Classes that use a function for one piece of work, and don't keep it. */
+    CALLS_BACK("java.lang.Iterable", "java.util.(stream.*|function.*|Optional[A-Za-z]*|Objects|Arrays|Comparator)",
+            "java.util.(Collections?|[A-Za-z]*(List|Set|Map)|concurrent.Concurrent[A-Za-z]*Map|regex.Matcher)",
+            "java.util.concurrent.Complet(ableFuture|ionStage)", "java.util.logging.Logger", "io.vertx.core.Future",
+            "io.smallrye.mutiny.(groups.)?(Uni|Multi(?!Subscribe))[A-Za-z0-9$]*", "io.quarkus.narayana.jta.*",
+            "io.quarkus.hibernate.reactive.panache.Panache", "org.hibernate.(Session|reactive.mutiny.Mutiny$[A-Za-z]+)",
+            "io.smallrye.faulttolerance.api.(Typed)?Guard", "io.micrometer.core.instrument.Timer"),
+
+    /** {@code @Dependent} beans of libraries that only lead to something shared. */
+    HANDLE("jakarta.persistence.EntityManager(Factory)?", "org.hibernate.(Stateless)?Session", "jakarta.validation.Validator",
+            "jakarta.transaction.*", "jakarta.enterprise.context.control.RequestContextController",
+            "(org.eclipse.microprofile|io.smallrye).reactive.messaging.(Mutiny)?Emitter", "io.quarkus.cache.Cache",
+            "io.quarkus.qute.Template", "io.quarkus.mailer.*", "org.eclipse.microprofile.jwt.ClaimValue",
+            "io.opentelemetry.api.(trace.Tracer|metrics.Meter)", "io.quarkiverse.raftconfig.LiveValue"),
+
+    /** Interceptors that keep nothing for one instance of a bean. Fault Tolerance keeps its state for a class and a method. */
+    INTERCEPTOR("io.quarkiverse.raftconfig.runtime.*", "io.smallrye.faulttolerance.*",
+            "io.quarkus.(narayana|security|hibernate|micrometer|opentelemetry|cache|resteasy).*",
+            "io.quarkus.arc.impl.ActivateRequestContextInterceptor"),
+
+    /** Supertypes whose methods are called for each use. */
+    SUPERTYPE("java.lang.(Object|Record|Runnable|Comparable)", "java.io.Serializable",
+            "java.util.(function.*|Comparator|concurrent.Callable)",
+            "jakarta.ws.rs.(container|client).(Container|Client)(Request|Response)Filter",
+            "jakarta.ws.rs.ext.(ExceptionMapper|MessageBody(Reader|Writer)|(Reader|Writer)Interceptor)",
+            "org.jboss.resteasy.reactive.(client|server).spi.[A-Za-z]+Filter", "jakarta.validation.ConstraintValidator",
+            "org.eclipse.microprofile.rest.client.ext.(ClientHeadersFactory|ResponseExceptionMapper)",
+            "io.quarkus.rest.client.reactive.ReactiveClientHeadersFactory", "org.eclipse.microprofile.health.HealthCheck",
+            "io.smallrye.health.api.AsyncHealthCheck", "org.eclipse.microprofile.faulttolerance.FallbackHandler",
+            "io.quarkus.*.Panache[A-Za-z]*Repository(Base)?", "io.quarkus.scheduler.Scheduled$SkipPredicate",
+            "io.quarkus.security.identity.(SecurityIdentityAugmentor|IdentityProvider)", "org.apache.camel.Processor",
+            "io.quarkus.vertx.http.runtime.security.HttpAuthenticationMechanism", "io.quarkus.oidc.TenantResolver"),
+
+    /** Annotations that don't make a framework call a method only once. */
+    ANNOTATION("(java|kotlin|com.fasterxml|io.swagger|io.micrometer|io.opentelemetry|org.jspecify).*",
+            "jakarta.(annotation|inject|interceptor|transaction|validation|enterprise|ws.rs).*",
+            "org.eclipse.microprofile.(openapi|faulttolerance|graphql).*", "org.jboss.resteasy.*",
+            "io.smallrye.(common|faulttolerance).*", "io.quarkus.(scheduler|security|cache|hibernate|narayana).*"),
+
+    /** Types of parameters and results of a method whose work goes on after it has returned. */
+    ASYNCHRONOUS("io.smallrye.mutiny.Uni", "java.util.concurrent.(Future|CompletableFuture|CompletionStage)",
+            "io.vertx.core.Future", "kotlin.coroutines.Continuation"),
+
+    /** Types of parameters and results through which many messages pass after one call. */
+    STREAM("io.smallrye.mutiny.Multi", "org.reactivestreams.*", "java.util.concurrent.Flow$[A-Za-z]+",
+            "org.eclipse.microprofile.reactive.streams.*", "kotlinx.coroutines.flow.Flow");
+
+    private final Pattern names;
+
+    /** @param names regular expressions, in which a dot and a dollar are themselves, and {@code .*} is all below a package */
+    KnownSafeTypes(String... names) {
+        this.names = Pattern.compile(String.join("|", names).replace("$", "\\$").replace(".", "\\.").replace("\\.*", "\\..+"));
+    }
+
+    /** @param name of a method, or of a class with dots or slashes */
+    boolean has(String name) {
+        return names.matcher(name.replace('/', '.')).matches();
+    }
+
+    boolean has(DotName name) {
+        return has(name.toString());
+    }
+}

@@ -1,0 +1,27 @@
+package io.quarkiverse.raftconfig.deployment.beans;
+
+import java.util.Set;
+
+import io.quarkus.arc.processor.BeanInfo;
+import io.quarkus.builder.item.SimpleBuildItem;
+
+/** The beans for which the scope alone does not say whether they are live. */
+public final class NonReloadableBeansBuildItem extends SimpleBuildItem {
+    private final Set<BeanInfo> staying;
+    private final Set<BeanInfo> withKeptResults;
+
+    NonReloadableBeansBuildItem(Set<BeanInfo> staying, Set<BeanInfo> withKeptResults) {
+        this.staying = staying;
+        this.withKeptResults = withKeptResults;
+    }
+
+    /** Whether the setting {@code live} has given {@code bean} its scope, but its instance is never replaced. */
+    boolean isNonReloadable(BeanInfo bean) {
+        return staying.contains(bean);
+    }
+
+    /** Whether a cache or a framework keeps what a method of {@code bean} has returned, even if it gets a new instance. */
+    boolean hasKeptResults(BeanInfo bean) {
+        return withKeptResults.contains(bean);
+    }
+}

@@ -1,0 +1,19 @@
+package io.quarkiverse.raftconfig.openfeature;
+
+import org.jspecify.annotations.Nullable;
+
+/** A part of a rule. Its values are those of JSON: null, Boolean, Double, String, List and Map. Thread-safe. */
+@FunctionalInterface
+interface JsonLogicExpression {
+
+    /** @param data what {@code var} reads: the context, or the current element within {@code map} and the like */
+    @Nullable
+    Object evaluate(@Nullable Object data);
+
+    record Constant(@Nullable Object value) implements JsonLogicExpression {
+        @Override
+        public @Nullable Object evaluate(@Nullable Object data) {
+            return value;
+        }
+    }
+}

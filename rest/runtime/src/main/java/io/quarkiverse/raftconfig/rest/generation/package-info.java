@@ -1,9 +1,0 @@
-/**
- * What the HTTP API needs from Vert.x for which Quarkus 3 and 4 have no common public method. This is the only package of this
- * module that uses internal classes of Vert.x; {@code ArchitectureTest} checks it. The core has such a package too, with the
- * reasons: {@code io.quarkiverse.raftconfig.generation}.
- */
-@NullMarked
-package io.quarkiverse.raftconfig.rest.generation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,19 @@
+package io.quarkiverse.raftconfig.cluster.disk;
+
+import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+
+/** Builds the error for an operator whose data directory is damaged. */
+final class StoreDamageErrors {
+    private StoreDamageErrors() {
+    }
+
+    /** @param what completes "the directory does not hold what was written to it:" */
+    static StoreDamagedException in(Disk disk, String what) {
+        return new StoreDamagedException(RaftConfigLog.LOG.storeDamaged(disk.path(), what));
+    }
+
+    static StoreDamagedException inFile(Disk disk, String name, String what) {
+        return in(disk, "the file " + name + ": " + what);
+    }
+}

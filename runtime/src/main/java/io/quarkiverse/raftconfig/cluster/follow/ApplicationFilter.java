@@ -1,0 +1,213 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.ScopeProjection;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+import io.quarkiverse.raftconfig.raft.Bytes;
+
+/**
+ * Stands between a node and one holder of a token for one application. Nothing of another application goes down, and nothing
+ * in the name of another one comes up. States need no filter, because the holder gets those of a {@link ScopeProjection}.
+ * <p>
+ * The node to which the holder is connected must do this: a frame that it passes on no longer shows its sender.
+ */
+final class ApplicationFilter {
+
+    final StoredToken token;
+    final ScopeProjection projection;
+    private final TokenScope scope;
+    private final SortedSet<Integer> keyIds;
+    /** The last trial that has a property of the scope; null for none. */
+    private @Nullable Long trial;
+
+    /** What becomes of a frame of the holder. */
+    sealed interface Result {
+    }
+
+    /** The node handles it like the frame of any follower. */
+    record Passed(FeedFrame frame) implements Result {
+    }
+
+    /** The holder gets this answer, and nobody else sees its question. */
+    record Refused(FeedFrame.Answer answer) implements Result {
+    }
+
+    record Ignored() implements Result {
+    }
+
+    /** The extension never sends such a frame, so the link is closed. */
+    record Forged() implements Result {
+    }
+
+    /** @param keyIds as {@link TokenAuthority#keyIds} */
+    ApplicationFilter(StoredToken token, ScopeProjection projection, List<Integer> keyIds) {
+        this.token = token;
+        this.projection = projection;
+        this.scope = token.scope();
+        this.keyIds = new TreeSet<>(keyIds);
+    }
+
+    /** The part of a trial that the holder gets; null if the trial has nothing for it. */
+    FeedFrame.@Nullable Try down(FeedFrame.Try request) {
+        FeedFrame.About about = request.about();
+        List<String> names = about == null ? List.of() : about.names().stream().filter(scope::covers).toList();
+        if (names.isEmpty() && (trial == null || trial != request.trial())) {
+            return null;
+        } else if (request.step() != FeedFrame.Step.OVER) {
+            // A trial that could not begin ends while another one runs.
+            trial = request.trial();
+        }
+        return new FeedFrame.Try(request.trial(), request.step(), request.revision(),
+                request.leftOut().stream().filter(scope.application()::equals).toList(),
+                request.one().stream().filter(this::isOwn).toList(),
+                request.changes() == null ? null : triedChanges(request.changes(), request.revision()),
+                // Without the result, which may quote other applications.
+                about == null ? null
+                        : new FeedFrame.About(names, about.by(), about.through(), about.leftMillis(), about.proposal(), ""));
+    }
+
+    private Bytes triedChanges(Bytes encoded, long revision) {
+        Transaction all = (Transaction) CommandCodec.decode(encoded.toArray());
+        List<Change> changes = all.changes().stream().filter(it -> scope.covers(it.name()))
+                .map(it -> projection.forHolders(it, revision + 1)).toList();
+        return Bytes.wrap(CommandCodec.encode(new Transaction("", null, null, changes)));
+    }
+
+    Result up(FeedFrame frame) {
+        if (frame instanceof FeedFrame.Resume) {
+            return new Passed(frame);
+        } else if (frame instanceof FeedFrame.Report report) {
+            return passedIf(report.followers() == 1, report);
+        } else if (frame instanceof FeedFrame.Builds announced) {
+            return builds(announced);
+        } else if (frame instanceof FeedFrame.Pending pending) {
+            return passedIf(pending.outdated().byName().keySet().stream().allMatch(scope::covers), pending);
+        } else if (frame instanceof FeedFrame.Census census) {
+            return passedIf(census.builds().keySet().stream().allMatch(it -> isOwn(it) || it.equals(Build.UNKNOWN)), census);
+        } else if (frame instanceof FeedFrame.Tried tried) {
+            return trial == null || trial != tried.trial() ? new Ignored() : passedIf(isOfOneInstance(tried.tally()), tried);
+        } else if (frame instanceof FeedFrame.Answer answer) {
+            return passedIf(isOwn(answer.response()), answer);
+        } else if (frame instanceof FeedFrame.Ask ask) {
+            return question(ask);
+        }
+        return new Forged();
+    }
+
+    private static Result passedIf(boolean isOwn, FeedFrame frame) {
+        return isOwn ? new Passed(frame) : new Forged();
+    }
+
+    /** A build without profiles would be asked about all names. */
+    private boolean isOwn(Build build) {
+        return build.application().equals(scope.application()) && !build.profiles().isEmpty()
+                && build.profiles().stream().allMatch(scope::has);
+    }
+
+    /** What stands for the holder until its application has started. */
+    FeedFrame.Builds starting() {
+        return new FeedFrame.Builds(
+                List.of(Build.starting(Stream.concat(Stream.of(scope.application()), scope.profiles().stream()).toList())));
+    }
+
+    private Result builds(FeedFrame.Builds announced) {
+        if (announced.builds().equals(List.of(Build.UNKNOWN))) {
+            return new Passed(starting());
+        }
+        // The holder can read each secret that this node can.
+        SortedMap<Build, Caveats> caveats = new TreeMap<>(announced.caveats());
+        caveats.replaceAll((build, own) -> new Caveats(own.held(), keyIds));
+        return passedIf(announced.builds().stream().allMatch(this::isOwn), new FeedFrame.Builds(announced.builds(), caveats));
+    }
+
+    private boolean isOfOneInstance(TrialTally tally) {
+        return LongStream.of(tally.open(), tally.fine(), tally.objected(), tally.lost(), tally.skipped(),
+                tally.failingWithoutValues()).allMatch(count -> count <= 1) && tally.asked() <= 1
+                && Stream.concat(tally.readyBuilds().stream(), tally.uses().keySet().stream()).allMatch(this::isOwn)
+                && tally.results().size() <= 1
+                && tally.results().stream().allMatch(it -> it.application().equals(scope.application()));
+    }
+
+    private boolean isOwn(FeedResponse response) {
+        if (response instanceof FeedResponse.Checked checked) {
+            return checked.verdict().findings().keySet().stream().allMatch(scope::covers);
+        }
+        return !(response instanceof FeedResponse.Awaited awaited)
+                || awaited.stuck().stream().allMatch(it -> it.application().equals(scope.application()));
+    }
+
+    private Result question(FeedFrame.Ask ask) {
+        if (ask.request() instanceof FeedRequest.Write write) {
+            return command(ask, write.command(), own -> new FeedRequest.Write(write.cluster(), own, write.isCopy()));
+        } else if (ask.request() instanceof FeedRequest.Read read && read.command() != null) {
+            return command(ask, read.command(), FeedRequest.Read::new);
+        }
+        return passedIf(!(ask.request() instanceof FeedRequest.Check), ask);
+    }
+
+    private Result command(FeedFrame.Ask ask, Bytes encoded, Function<Bytes, FeedRequest> request) {
+        StampedCommand write = decoded(encoded);
+        String problem = write == null ? "this node can't read the write" : problem(write);
+        if (write == null || problem != null) {
+            return new Refused(
+                    new FeedFrame.Answer(ask.id(),
+                            new FeedResponse.Failed(FeedResponse.FailureCause.REFUSED, String.valueOf(problem))));
+        }
+        StampedCommand named = write.named(scope.application() + FeedRequest.Write.NAME_END + write.by());
+        return new Passed(
+                new FeedFrame.Ask(ask.id(), ask.timeoutMillis(), request.apply(Bytes.wrap(CommandCodec.encode(named)))));
+    }
+
+    private static @Nullable StampedCommand decoded(Bytes encoded) {
+        try {
+            return CommandCodec.decode(encoded.toArray()) instanceof StampedCommand write ? write : null;
+        } catch (MalformedStateException | IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** Why the holder may not send it; null if it may. A compare counts too, because it could guess values. */
+    private @Nullable String problem(StampedCommand command) {
+        String key = command.idempotencyKey();
+        if (command instanceof SessionCommand sessionCommand) {
+            return problem(sessionCommand.write());
+        } else if (key != null && !scope.ownsKey(key)) {
+            return "the idempotency key is not one of the application " + scope.application();
+        } else if (command instanceof Rollback rollback) {
+            return rollback.prefix().startsWith(scope.prefix()) ? null : onlyOwnNames("this rollback also covers other names");
+        }
+        Transaction transaction = (Transaction) command;
+        return Stream.concat(transaction.compares().stream().map(Compare::name),
+                Stream.concat(transaction.changes().stream(), transaction.otherwise().stream()).map(Change::name))
+                .filter(name -> !scope.owns(name)).findFirst()
+                .map(name -> onlyOwnNames("this write has " + PropertyName.printable(Plans.nameOf(name)))).orElse(null);
+    }
+
+    private String onlyOwnNames(String but) {
+        return "a token of " + scope.application() + " only allows names that begin with " + scope.prefix() + ", and " + but
+                + ". Send it to a member";
+    }
+}

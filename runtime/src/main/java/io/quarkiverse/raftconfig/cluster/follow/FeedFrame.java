@@ -1,0 +1,248 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+
+/**
+ * What a follower and its source send each other. Members use some of these frames too, to ask each other's applications and
+ * followers. {@link FeedFrameCodec} has the bytes.
+ */
+public sealed interface FeedFrame {
+    /**
+     * The first frame of a follower.
+     *
+     * @param follower random, for each start of the process
+     * @param address at which the follower serves others; null if it doesn't
+     * @param servesHolders whether these may have a token for one application
+     */
+    record Follow(long follower, @Nullable String address, boolean servesHolders) implements FeedFrame {
+
+        public Follow(long follower, @Nullable String address) {
+            this(follower, address, false);
+        }
+    }
+
+    /**
+     * From a follower that accepts the source: its answer to the first {@link Alive} of each cluster. Then the steps begin.
+     *
+     * @param cluster of the {@link Alive}
+     * @param known the state that the follower has of this cluster; null for none
+     */
+    record Resume(ClusterId cluster, @Nullable ResumePoint known) implements FeedFrame {
+    }
+
+    /**
+     * From a follower, about once a second and after changes: how many followers there are in its part of the tree. Includes
+     * the follower itself.
+     *
+     * @param lowestRevision among them; 0 if one has no state of the cluster yet, and {@link Long#MAX_VALUE} if there is none
+     */
+    record Report(long followers, long lowestRevision) implements FeedFrame {
+        public static final Report NONE = new Report(0, Long.MAX_VALUE);
+
+        Report and(Report other) {
+            return new Report(followers + other.followers, Math.min(lowestRevision, other.lowestRevision));
+        }
+    }
+
+    /**
+     * From a follower, at first and after changes: which builds of applications run on it and below it. Sources of an earlier
+     * version ignore it.
+     *
+     * @param caveats of these builds; missing for instances of an earlier version, and for those below them
+     */
+    record Builds(List<Build> builds, SortedMap<Build, Caveats> caveats) implements FeedFrame {
+        public Builds {
+            builds = List.copyOf(builds);
+            SortedMap<Build, Caveats> listed = new TreeMap<>(caveats);
+            listed.keySet().retainAll(new TreeSet<>(builds));
+            caveats = Collections.unmodifiableSortedMap(listed);
+        }
+
+        public Builds(List<Build> builds) {
+            this(builds, Collections.emptySortedMap());
+        }
+
+        /**
+         * What a node announces for itself and its followers.
+         *
+         * @param ownCaveats null while its application starts
+         */
+        public static Builds of(Build own, @Nullable Caveats ownCaveats, SortedSet<Build> below,
+                SortedMap<Build, Caveats> caveatsBelow) {
+            return new Builds(List.copyOf(Build.announced(below, own)),
+                    ownCaveats == null ? caveatsBelow : Caveats.sum(Stream.of(Map.of(own, ownCaveats), caveatsBelow)));
+        }
+    }
+
+    /**
+     * From a follower, after changes: the instances that use older values until a restart, including the follower itself.
+     * Sources of an earlier version ignore it.
+     */
+    record Pending(Outdated outdated) implements FeedFrame {
+    }
+
+    /**
+     * From a follower, at most once a second after changes: the instances on it and below it. Between members, an empty one
+     * asks for that of the other member. Nodes of an earlier version ignore it.
+     *
+     * @param builds has {@link Build#UNKNOWN} for the instances that don't report
+     */
+    record Census(SortedMap<Build, Instances> builds) implements FeedFrame {
+        public static final Census EMPTY = new Census(Collections.emptySortedMap());
+
+        public static Census of(Build build, Instances instances) {
+            return new Census(new TreeMap<>(Map.of(build, instances)));
+        }
+
+        public Census map(UnaryOperator<Instances> change) {
+            SortedMap<Build, Instances> changed = new TreeMap<>(builds);
+            changed.replaceAll((build, instances) -> change.apply(instances));
+            return new Census(Collections.unmodifiableSortedMap(changed));
+        }
+
+        /** Builds beyond {@link Build#ANNOUNCED_MAX} count as unknown. */
+        public static Census sum(Stream<Census> parts) {
+            SortedMap<Build, Instances> all = new TreeMap<>();
+            parts.forEach(part -> part.builds.forEach((build, instances) -> all.merge(
+                    all.size() < Build.ANNOUNCED_MAX || all.containsKey(build) ? build : Build.UNKNOWN, instances,
+                    Instances::and)));
+            return new Census(Collections.unmodifiableSortedMap(all));
+        }
+    }
+
+    /**
+     * From a follower: a request for the members. From a source: a {@link FeedRequest.Check} or {@link FeedRequest.Await}.
+     *
+     * @param id unique among the open requests of the connection
+     */
+    record Ask(long id, long timeoutMillis, FeedRequest request) implements FeedFrame {
+    }
+
+    /** The answer to an {@link Ask}. */
+    record Answer(long id, FeedResponse response) implements FeedFrame {
+    }
+
+    /**
+     * The first frame of a source that accepts the follower. Repeated about once a second, and when the source has changed to
+     * another cluster.
+     *
+     * @param revision of the source's state
+     * @param hash of the properties at that revision
+     * @param lastApplied the last log entry in that state
+     * @param ageMillis for how long nobody has confirmed that the state of the source is the current one
+     * @param path the source, its source, and so on, without the member at the end: empty for a member
+     * @param formerClusters those that the cluster has replaced, by a recovery or a restore, as far as the source knows
+     */
+    record Alive(ClusterId cluster, long revision, long hash, long lastApplied, long ageMillis,
+            List<Long> path, List<ClusterId> formerClusters) implements FeedFrame {
+        public Alive {
+            path = List.copyOf(path);
+            formerClusters = List.copyOf(formerClusters);
+        }
+    }
+
+    /**
+     * From a source that has no room: follow one of these instead. Until it does, a follower that was accepted earlier is still
+     * served, for a few seconds.
+     *
+     * @param addresses may be empty: try again later
+     */
+    record Refer(List<String> addresses) implements FeedFrame {
+        public Refer {
+            addresses = List.copyOf(addresses);
+        }
+    }
+
+    /** In place of the first {@link Alive}: a linearizable read has shown that the store lacks the token of the follower. */
+    record Rejected() implements FeedFrame {
+    }
+
+    /**
+     * From a source: a part of a step to a later state. The follower applies the step when it has all parts.
+     *
+     * @param last whether the step is complete with it
+     * @param bytes of a {@code DeltaEncoder}
+     */
+    record Part(boolean last, Bytes bytes) implements FeedFrame {
+    }
+
+    /** How far a trial is. */
+    enum Step {
+        /** Nobody gets the new values yet: who could try them? */
+        CALL,
+        /** One instance of each build uses them. */
+        ONE,
+        /** One in ten uses them, chosen by chance. */
+        SOME,
+        /** All use them. */
+        ALL,
+        /** The trial has ended. */
+        OVER
+    }
+
+    /**
+     * From the node above, twice a second during a trial: let instances use values that nobody has stored. Without it,
+     * they stop soon. Nodes of an earlier version ignore it, and never answer.
+     *
+     * @param trial random, for each trial
+     * @param revision of the state to which the changes apply. When the trial is {@link Step#OVER}, the one that has them; 0 if
+     *        they were not written
+     * @param leftOut the applications that don't take part
+     * @param one the builds of which one instance below has to be asked, in step {@link Step#ONE}
+     * @param changes an encoded {@code Transaction}, with secrets as they are stored; null if they are not needed, or
+     *        were received before
+     * @param about null if it was received before, or if a node of an earlier version has sent the frame or passed it on
+     */
+    record Try(long trial, Step step, long revision, List<String> leftOut, List<Build> one,
+            @Nullable Bytes changes, @Nullable About about) implements FeedFrame {
+        public Try {
+            leftOut = List.copyOf(leftOut);
+            one = List.copyOf(one);
+        }
+    }
+
+    /**
+     * What a trial is about, for people and for the checks of the instances.
+     *
+     * @param names of the properties
+     * @param by who wants to change them
+     * @param through the node that conducts the trial
+     * @param leftMillis how much longer it takes
+     * @param proposal the revision of the proposal that it belongs to; 0 for none
+     * @param result why nothing is written, when the trial is {@link Step#OVER}; else empty. Contains no value of a property
+     */
+    record About(List<String> names, String by, String through, long leftMillis, long proposal, String result) {
+        public About {
+            names = List.copyOf(names);
+        }
+
+        public About left(long millis) {
+            return new About(names, by, through, millis, proposal, result);
+        }
+
+        public About ended(String why) {
+            return new About(names, by, through, 0, proposal, why);
+        }
+    }
+
+    /** The answer to each {@link Try}. */
+    record Tried(long trial, Step step, TrialTally tally) implements FeedFrame {
+    }
+}

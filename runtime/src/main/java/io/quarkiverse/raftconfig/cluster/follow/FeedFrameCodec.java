@@ -1,0 +1,336 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationCodec;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Description;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
+import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
+import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Use;
+import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.codec.ByteReader;
+import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.raft.codec.FieldCodec;
+import io.quarkiverse.raftconfig.raft.codec.MalformedException;
+import io.quarkiverse.raftconfig.raft.codec.Variants;
+
+/** The bytes of a {@link FeedFrame}. A type of a later version is read as null. */
+public final class FeedFrameCodec {
+    /** The version of frames with appended fields. Without a value for them, version 1 is written. */
+    private static final int EXTENDED = 2;
+    /** The version of frames to which fields were appended a second time. */
+    private static final int EXTENDED_AGAIN = 3;
+    /** Of an answer with the deployed values of an application. */
+    private static final int WITH_DEPLOYED = 4;
+    /** A node of an earlier version announces so many builds besides its own, and leaves out the others without a sign. */
+    private static final int FORMER_BUILDS_MAX = 31;
+    private static final long TIMEOUT_MILLIS_MAX = 86_400_000;
+
+    /** By their codes. */
+    private static final List<Step> STEPS = List.of(Step.CALL, Step.ONE, Step.SOME, Step.ALL, Step.OVER);
+    private static final List<Vote> VOTES = List.of(Vote.OBJECTED, Vote.LOST, Vote.OPEN, Vote.FINE);
+    private static final List<Use> USES = List.of(Use.UNDECLARED, Use.IDLE, Use.AT_WORK);
+    /** Their codes are their places, from 1 on. */
+    private static final List<FeedResponse.FailureCause> KINDS = List.of(FeedResponse.FailureCause.UNAVAILABLE,
+            FeedResponse.FailureCause.OUTCOME_UNKNOWN, FeedResponse.FailureCause.STORE_FULL,
+            FeedResponse.FailureCause.TOO_MANY_REQUESTS,
+            FeedResponse.FailureCause.REFUSED);
+
+    private static final Variants<FeedRequest, Integer> REQUESTS = new Variants<FeedRequest, Integer>()
+            .add(1, FeedRequest.Write.class, (out, it) -> {
+                out.field(it.cluster(), FieldCodec::writeClusterId).bytes(it.command());
+                if (it.isCopy()) {
+                    out.flag(true);
+                }
+            }, (in, version) -> new FeedRequest.Write(FieldCodec.readClusterId(in), in.bytes(),
+                    version >= EXTENDED && in.flag()))
+            .add(2, FeedRequest.Read.class, (out, it) -> {
+                if (it.command() != null) {
+                    out.bytes(it.command());
+                }
+            }, (in, version) -> new FeedRequest.Read(version < EXTENDED ? null : in.bytes()))
+            .add(3, FeedRequest.Await.class, (out, it) -> out.i64(it.revision()), in -> new FeedRequest.Await(in.natural()))
+            .add(4, FeedRequest.Check.class, (out, it) -> {
+                out.field(it.build(), ApplicationCodec::write).bytes(it.values());
+                if (it.inquiry() != null) {
+                    ApplicationCodec.write(out, it.inquiry());
+                }
+            }, (in, version) -> new FeedRequest.Check(ApplicationCodec.build(in), in.bytes(),
+                    version < EXTENDED ? null : ApplicationCodec.inquiry(in)));
+
+    private static final Variants<FeedResponse, Integer> REPLIES = new Variants<FeedResponse, Integer>()
+            .add(1, FeedResponse.Written.class,
+                    (out, it) -> out.field(it.clusterRevision(), FeedFrameCodec::write).bytes(it.outcome()).field(it.verdicts(),
+                            FeedFrameCodec::write),
+                    (in, version) -> new FeedResponse.Written(clusterRevision(in), in.bytes(), verdicts(in, version)))
+            .add(2, FeedResponse.ReadAt.class,
+                    (out, it) -> out.field(it.clusterRevision(), FeedFrameCodec::write).field(it.verdicts(),
+                            FeedFrameCodec::write),
+                    (in, version) -> new FeedResponse.ReadAt(clusterRevision(in), verdicts(in, version)))
+            .add(3, FeedResponse.Awaited.class, FeedFrameCodec::write,
+                    (in, version) -> new FeedResponse.Awaited(in.natural(), in.natural(), in.natural(),
+                            version < EXTENDED ? List.of() : in.all(20, ApplicationCodec::stuckPlace)))
+            .add(4, FeedResponse.Failed.class, (out, it) -> out.u8(KINDS.indexOf(it.kind()) + 1).string(it.reason()),
+                    in -> new FeedResponse.Failed(kind(in.u8()), in.string()))
+            .add(5, FeedResponse.Checked.class, FeedFrameCodec::write, FeedFrameCodec::checked);
+
+    private static final Variants<FeedFrame, Integer> FRAMES = new Variants<FeedFrame, Integer>()
+            .add(1, FeedFrame.Follow.class, (out, it) -> {
+                out.i64(it.follower()).optional(it.address(), ByteWriter::string);
+                if (it.servesHolders()) {
+                    out.flag(true);
+                }
+            }, (in, version) -> new FeedFrame.Follow(in.i64(), in.optional(ByteReader::string),
+                    version >= EXTENDED && in.flag()))
+            .add(2, FeedFrame.Resume.class,
+                    (out, it) -> out.field(it.cluster(), FieldCodec::writeClusterId).optional(it.known(),
+                            (to, known) -> to.i64(known.revision()).i64(known.hash()).i64(known.newestKey())),
+                    in -> new FeedFrame.Resume(FieldCodec.readClusterId(in),
+                            in.optional(from -> new ResumePoint(from.natural(), from.i64(), from.natural()))))
+            .add(3, FeedFrame.Report.class, (out, it) -> out.i64(it.followers()).i64(it.lowestRevision()),
+                    in -> new FeedFrame.Report(in.natural(), in.natural()))
+            .add(4, FeedFrame.Ask.class,
+                    (out, it) -> out.i64(it.id()).i64(it.timeoutMillis()).field(it.request(), REQUESTS::write),
+                    (in, version) -> new FeedFrame.Ask(in.i64(), timeout(in), REQUESTS.read(in, version)))
+            .add(5, FeedFrame.Alive.class,
+                    (out, it) -> out.field(it.cluster(), FieldCodec::writeClusterId).i64(it.revision()).i64(it.hash())
+                            .i64(it.lastApplied()).i64(it.ageMillis()).all(it.path(), ByteWriter::i64)
+                            .all(it.formerClusters(), FieldCodec::writeClusterId),
+                    in -> new FeedFrame.Alive(FieldCodec.readClusterId(in), in.natural(), in.i64(), in.natural(), in.natural(),
+                            in.all(8, ByteReader::i64), in.all(16, FieldCodec::readClusterId)))
+            .add(6, FeedFrame.Refer.class, (out, it) -> out.all(it.addresses(), ByteWriter::string),
+                    in -> new FeedFrame.Refer(in.all(4, ByteReader::string)))
+            .add(7, FeedFrame.Part.class, (out, it) -> out.flag(it.last()).bytes(it.bytes()),
+                    in -> new FeedFrame.Part(in.flag(), in.bytes()))
+            .add(8, FeedFrame.Answer.class, (out, it) -> out.i64(it.id()).field(it.response(), REPLIES::write),
+                    (in, version) -> new FeedFrame.Answer(in.i64(), REPLIES.read(in, version)))
+            .add(9, FeedFrame.Builds.class, FeedFrameCodec::write, FeedFrameCodec::builds)
+            .add(10, FeedFrame.Try.class, (out, it) -> {
+                out.i64(it.trial()).u8(STEPS.indexOf(it.step())).i64(it.revision())
+                        .all(it.leftOut(), ByteWriter::string).all(it.one(), ApplicationCodec::write)
+                        .optional(it.changes(), ByteWriter::bytes);
+                if (it.about() != null) {
+                    write(out, it.about());
+                }
+            }, (in, version) -> new FeedFrame.Try(in.i64(), ApplicationCodec.constant(STEPS, in), in.natural(),
+                    in.all(4, ByteReader::string),
+                    in.all(8, ApplicationCodec::build), in.optional(ByteReader::bytes), version < EXTENDED ? null : about(in)))
+            .add(11, FeedFrame.Tried.class, (out, it) -> {
+                out.i64(it.trial()).u8(STEPS.indexOf(it.step())).field(it.tally(), FeedFrameCodec::write);
+                if (isExtended(it)) {
+                    out.all(it.tally().uses().entrySet(), (to, use) -> to.field(use.getKey(), ApplicationCodec::write)
+                            .u8(USES.indexOf(use.getValue())));
+                }
+            }, (in, version) -> new FeedFrame.Tried(in.i64(), ApplicationCodec.constant(STEPS, in), tally(in, version)))
+            .add(12, FeedFrame.Pending.class, (out, it) -> ApplicationCodec.write(out, it.outdated()),
+                    in -> new FeedFrame.Pending(ApplicationCodec.outdated(in)))
+            .add(13, FeedFrame.Census.class, (out, it) -> ApplicationCodec.writeCensus(out, it.builds()),
+                    (in, version) -> new FeedFrame.Census(ApplicationCodec.census(in, version)))
+            .add(14, FeedFrame.Rejected.class, (out, it) -> {
+            }, in -> new FeedFrame.Rejected());
+
+    private FeedFrameCodec() {
+    }
+
+    /** For {@code ports.PeerRequest.OfFollowers}. */
+    public static Bytes encode(FeedFrame frame) {
+        ByteWriter out = new ByteWriter();
+        write(out, frame);
+        return Bytes.wrap(out.toArray());
+    }
+
+    /** Null if this build can't read the frame. */
+    public static @Nullable FeedFrame decode(Bytes frame) {
+        try {
+            return read(new ByteReader(frame.toArray()));
+        } catch (MalformedException e) {
+            return null;
+        }
+    }
+
+    static void write(ByteWriter out, FeedFrame frame) {
+        FRAMES.writeMessage(out, version(frame), frame);
+    }
+
+    /** @throws MalformedException if the bytes are anything else than one frame */
+    static @Nullable FeedFrame read(ByteReader in) {
+        FeedFrame frame = FRAMES.readMessage(in, version -> version);
+        in.end();
+        return frame;
+    }
+
+    private static int version(FeedFrame frame) {
+        if (frame instanceof FeedFrame.Answer answer) {
+            return version(answer.response());
+        } else if (frame instanceof FeedFrame.Census census) {
+            return ApplicationCodec.version(census.builds());
+        } else if (frame instanceof FeedFrame.Builds announced && !announced.caveats().isEmpty()) {
+            return EXTENDED_AGAIN;
+        }
+        return isExtended(frame) ? EXTENDED : 1;
+    }
+
+    private static boolean isExtended(FeedFrame frame) {
+        if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
+            return check.inquiry() != null;
+        } else if (frame instanceof FeedFrame.Follow follow) {
+            return follow.servesHolders();
+        } else if (frame instanceof FeedFrame.Try request) {
+            return request.about() != null;
+        } else if (frame instanceof FeedFrame.Tried tried) {
+            return !tried.tally().uses().isEmpty();
+        } else if (frame instanceof FeedFrame.Builds announced) {
+            return announced.builds().size() >= FORMER_BUILDS_MAX;
+        }
+        return frame instanceof FeedFrame.Ask ask && (ask.request() instanceof FeedRequest.Write write ? write.isCopy()
+                : ask.request() instanceof FeedRequest.Read read && read.command() != null);
+    }
+
+    private static int version(FeedResponse response) {
+        if (response instanceof FeedResponse.Written written) {
+            return version(written.verdicts());
+        } else if (response instanceof FeedResponse.ReadAt read) {
+            return version(read.verdicts());
+        } else if (response instanceof FeedResponse.Awaited awaited) {
+            return awaited.stuck().isEmpty() ? 1 : EXTENDED;
+        } else if (response instanceof FeedResponse.Checked checked && deployedIn(checked) != null) {
+            return WITH_DEPLOYED;
+        } else if (response instanceof FeedResponse.Checked checked && !checked.verdict().remaining().isEmpty()) {
+            return EXTENDED_AGAIN;
+        }
+        return response instanceof FeedResponse.Checked checked
+                && (!checked.verdict().equals(Verdict.NONE) || checked.description() != null) ? EXTENDED : 1;
+    }
+
+    private static int version(Verdicts verdicts) {
+        return verdicts.byBuild() != null ? EXTENDED_AGAIN : verdicts.unchecked().isEmpty() ? 1 : EXTENDED;
+    }
+
+    private static void write(ByteWriter out, Verdicts verdicts) {
+        if (version(verdicts) >= EXTENDED) {
+            out.all(verdicts.unchecked(), ByteWriter::string);
+        }
+        if (verdicts.byBuild() != null) {
+            out.all(verdicts.partlyChecked(), ByteWriter::string);
+            ApplicationCodec.writeMap(out, verdicts.byBuild(), ApplicationCodec::write, ApplicationCodec::write);
+        }
+    }
+
+    private static Verdicts verdicts(ByteReader in, int version) {
+        List<String> unchecked = version < EXTENDED ? List.of() : in.all(4, ByteReader::string);
+        return version < EXTENDED_AGAIN ? new Verdicts(unchecked, List.of(), null)
+                : new Verdicts(unchecked, in.all(4, ByteReader::string),
+                        ApplicationCodec.map(in, ApplicationCodec::build, ApplicationCodec::verdict));
+    }
+
+    private static void write(ByteWriter out, FeedResponse.Checked checked) {
+        out.all(checked.problems(), (to, problem) -> to.string(problem.name()).string(problem.reason()));
+        int version = version(checked);
+        if (version >= EXTENDED) {
+            out.field(checked.verdict(), ApplicationCodec::write).optional(checked.description(), ApplicationCodec::write);
+        }
+        if (version >= EXTENDED_AGAIN) {
+            ApplicationCodec.writeRemaining(out, checked.verdict());
+        }
+        List<Description.Deployed> deployed = deployedIn(checked);
+        if (deployed != null) {
+            out.all(deployed, ApplicationCodec::write);
+        }
+    }
+
+    private static @Nullable List<Description.Deployed> deployedIn(FeedResponse.Checked checked) {
+        return checked.description() == null ? null : checked.description().deployed();
+    }
+
+    private static FeedResponse.Checked checked(ByteReader in, int version) {
+        List<FeedResponse.Problem> problems = in.all(8, from -> new FeedResponse.Problem(from.string(), from.string()));
+        if (version < EXTENDED) {
+            return new FeedResponse.Checked(problems);
+        }
+        Verdict verdict = ApplicationCodec.verdict(in);
+        Description description = in.optional(ApplicationCodec::description);
+        return new FeedResponse.Checked(problems,
+                version < EXTENDED_AGAIN ? verdict : ApplicationCodec.withRemaining(in, verdict),
+                version < WITH_DEPLOYED || description == null ? description
+                        : description.with(in.all(13, ApplicationCodec::deployed)));
+    }
+
+    private static void write(ByteWriter out, FeedResponse.Awaited awaited) {
+        out.i64(awaited.followers()).i64(awaited.behind()).i64(awaited.lost());
+        if (!awaited.stuck().isEmpty()) {
+            out.all(awaited.stuck(), ApplicationCodec::write);
+        }
+    }
+
+    private static void write(ByteWriter out, FeedFrame.Builds announced) {
+        out.all(announced.builds(), ApplicationCodec::write);
+        if (!announced.caveats().isEmpty()) {
+            ApplicationCodec.writeMap(out, announced.caveats(), ApplicationCodec::write, ApplicationCodec::write);
+        }
+    }
+
+    private static FeedFrame.Builds builds(ByteReader in, int version) {
+        List<Build> builds = new ArrayList<>(in.all(8, ApplicationCodec::build));
+        if (version < EXTENDED && builds.size() >= FORMER_BUILDS_MAX) {
+            builds.add(Build.UNKNOWN);
+        }
+        return version < EXTENDED_AGAIN ? new FeedFrame.Builds(builds)
+                : new FeedFrame.Builds(builds, ApplicationCodec.map(in, ApplicationCodec::build, ApplicationCodec::caveats));
+    }
+
+    private static void write(ByteWriter out, ClusterRevision clusterRevision) {
+        out.field(clusterRevision.cluster(), FieldCodec::writeClusterId).i64(clusterRevision.revision());
+    }
+
+    private static ClusterRevision clusterRevision(ByteReader in) {
+        return new ClusterRevision(FieldCodec.readClusterId(in), in.natural());
+    }
+
+    private static void write(ByteWriter out, TrialTally tally) {
+        out.i64(tally.open()).i64(tally.fine()).i64(tally.objected()).i64(tally.lost()).i64(tally.skipped())
+                .i64(tally.failingWithoutValues()).all(tally.readyBuilds(), ApplicationCodec::write)
+                .all(tally.results(), (to, it) -> to
+                        .string(it.instance()).string(it.application()).u8(VOTES.indexOf(it.vote())).string(it.text()));
+    }
+
+    private static TrialTally tally(ByteReader in, int version) {
+        return new TrialTally(in.natural(), in.natural(), in.natural(), in.natural(), in.natural(), in.natural(),
+                in.all(8, ApplicationCodec::build),
+                in.all(13,
+                        from -> new InstanceResult(from.string(), from.string(), ApplicationCodec.constant(VOTES, from),
+                                from.string())),
+                version < EXTENDED ? Collections.emptySortedMap() : uses(in));
+    }
+
+    private static SortedMap<Build, Use> uses(ByteReader in) {
+        return ApplicationCodec.map(in, ApplicationCodec::build, from -> ApplicationCodec.constant(USES, from));
+    }
+
+    private static void write(ByteWriter out, FeedFrame.About about) {
+        out.all(about.names(), ByteWriter::string).string(about.by()).string(about.through()).i64(about.leftMillis())
+                .i64(about.proposal()).string(about.result());
+    }
+
+    private static FeedFrame.About about(ByteReader in) {
+        return new FeedFrame.About(in.all(4, ByteReader::string), in.string(), in.string(), in.natural(), in.natural(),
+                in.string());
+    }
+
+    /** A kind of a later version may mean that the request was carried out. */
+    private static FeedResponse.FailureCause kind(int code) {
+        return code == 0 || code > KINDS.size() ? FeedResponse.FailureCause.OUTCOME_UNKNOWN : KINDS.get(code - 1);
+    }
+
+    private static long timeout(ByteReader in) {
+        return Math.min(in.natural(), TIMEOUT_MILLIS_MAX);
+    }
+}

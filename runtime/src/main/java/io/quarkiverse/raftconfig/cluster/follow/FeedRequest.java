@@ -1,0 +1,59 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+
+/** What a follower asks the members; or the other way round, {@link Check}. Each can be asked again. */
+public sealed interface FeedRequest {
+    /**
+     * @param cluster of the state in which the write began. Its session belongs to this cluster: a member of another one can't
+     *        recognize a copy, so it answers that the outcome is unknown
+     * @param command an encoded {@code Command}, in a session or with an idempotency key
+     * @param isCopy whether it was sent before: then it may have been made, and other applications are not asked again
+     */
+    record Write(ClusterId cluster, Bytes command, boolean isCopy) implements FeedRequest {
+
+        /** Follows each name in front of the author: the application of a holder, and the node-id of a follower. */
+        public static final char NAME_END = '/';
+
+        public Write(ClusterId cluster, Bytes command) {
+            this(cluster, command, false);
+        }
+    }
+
+    /**
+     * Which revision does a linearizable read need?
+     *
+     * @param command what a dry run would write, as in {@link Write}: the question fails if members would reject it. Null for
+     *        any other read. A member of an earlier version ignores it
+     */
+    record Read(@Nullable Bytes command) implements FeedRequest {
+    }
+
+    /**
+     * What does this build say about values, or about its schema? Only asked if it was announced by {@link FeedFrame.Builds},
+     * so
+     * earlier versions never get this question.
+     *
+     * @param values as {@link Inquiry#values}
+     * @param inquiry null if a node of an earlier version has sent the question or passed it on
+     */
+    record Check(Build build, Bytes values, @Nullable Inquiry inquiry) implements FeedRequest {
+    }
+
+    /**
+     * Answered when all followers that are connected now use this revision, or shortly before the timeout. A source passes it
+     * down to those that have announced {@link Caveats}: earlier versions would not answer.
+     */
+    record Await(long revision) implements FeedRequest {
+        /** How long to wait, so that the answer arrives within {@code timeoutMillis}. */
+        public static long shorter(long timeoutMillis) {
+            return timeoutMillis - timeoutMillis / 10;
+        }
+    }
+}

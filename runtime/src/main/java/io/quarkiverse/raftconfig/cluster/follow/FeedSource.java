@@ -1,0 +1,49 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.state.DeltaDecoder;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+
+/** What a follower knows of a source, or of a node that it has asked to become one. */
+final class FeedSource {
+    final long link;
+    final long dialledAtMillis;
+    /** The present step, as far as it has arrived. */
+    DeltaDecoder decoder = new DeltaDecoder();
+    /** From its last sign of life; null before the first, which accepts the follower. */
+    @Nullable
+    ClusterId cluster;
+    long revision;
+    /** When its state was last known to be the current one. */
+    long confirmedAtMillis;
+    /** When it last sent a frame. */
+    long receivedAtMillis;
+    List<Long> path = List.of();
+
+    FeedSource(long link, long dialledAtMillis) {
+        this.link = link;
+        this.dialledAtMillis = dialledAtMillis;
+    }
+
+    /**
+     * @param isBehind whether this node has a later state: then the age of the source's state is irrelevant
+     * @return whether the source is of another cluster than before
+     */
+    boolean take(long now, FeedFrame.Alive alive, boolean isBehind) {
+        boolean isOther = !alive.cluster().equals(cluster);
+        if (isOther) {
+            decoder = new DeltaDecoder();
+        }
+        if (!isBehind || cluster == null) {
+            confirmedAtMillis = now - alive.ageMillis();
+        }
+        cluster = alive.cluster();
+        receivedAtMillis = now;
+        revision = alive.revision();
+        path = alive.path();
+        return isOther;
+    }
+}

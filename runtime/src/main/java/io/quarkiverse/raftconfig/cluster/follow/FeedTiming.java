@@ -1,0 +1,37 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+/** Times that all nodes of a tree share, in milliseconds. */
+public final class FeedTiming {
+    /** How often a member confirms its state, and a node reports its followers. */
+    public static final long ALIVE_MILLIS = 1_000;
+
+    /** A source is left if nobody has confirmed its state for so long. */
+    public static final long AGE_MILLIS_MAX = 10_000;
+
+    /** How long a follower that starts looks for confirmed values, before it uses others. */
+    public static final long START_MILLIS = 5_000;
+
+    /**
+     * The longest random delay between attempts while the store is down, or a follower has no state. A member that has started
+     * waits only a moment for its followers, and an application waits for its first state.
+     */
+    static final long QUICK_REDIAL_MILLIS_MAX = 1_000;
+
+    /** How long a follower is served after it was referred to others. */
+    static final long LEAVE_MILLIS_MAX = 5_000;
+
+    /** How long a source may take to accept a follower, from the moment it is dialled. */
+    static final long ACCEPT_MILLIS_MAX = 5_000;
+
+    /** How long a source may take to find out whether the store has a token. */
+    static final long TOKEN_READ_MILLIS = 3_000;
+
+    /** The shortest time between two reports. */
+    static final long REPORT_MILLIS_MIN = 250;
+
+    /** The longest random delay before the first new attempt to find a source. It doubles with each one that fails. */
+    static final long REDIAL_MILLIS = 250;
+
+    private FeedTiming() {
+    }
+}

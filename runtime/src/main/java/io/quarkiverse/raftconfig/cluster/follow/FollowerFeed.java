@@ -1,0 +1,230 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.properties.state.DeltaEncoder;
+import io.quarkiverse.raftconfig.properties.state.History;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+
+/**
+ * What one follower gets next. Only answers and questions are queued: steps are made from the present state when the connection
+ * has room. So a follower that is slow or far behind needs no memory, and skips what it has missed.
+ * <p>
+ * The holder of a token for one application gets the states of its projection. A revision that has nothing for it sends no
+ * frame. It learns the number with the next sign of life, or as soon as another frame names that revision.
+ */
+final class FollowerFeed {
+    /** A part of a step, so that a sign of life never waits long. */
+    static final int PART_BYTES_MAX = 64 * 1024;
+
+    final long link;
+    final FeedFrame.Follow follower;
+    final FollowerIdentity identity;
+    /** Null unless this is the holder of a token that the store has. */
+    @Nullable
+    ApplicationFilter filter;
+    /**
+     * The result of the linearizable read for an unknown token, which is looked up again at this place. Null until then.
+     */
+    @Nullable
+    ClusterRevision decisive;
+    private final Deque<FeedFrame> queued = new ArrayDeque<>();
+    /** The cluster in the last sign of life; null before the first. */
+    private @Nullable ClusterId cluster;
+    /** Null until the follower wants the steps of this cluster. */
+    private @Nullable DeltaEncoder encoder;
+    /** What the follower has, as long as this node is behind it. */
+    private @Nullable ResumePoint resumePoint;
+    private long confirmedAtMillis;
+    private long aliveAtMillis;
+
+    long receivedAtMillis;
+    private @Nullable Long referredAtMillis;
+    /** The latest revision that a frame to the follower has named. */
+    private long namedRevision;
+    private boolean hasEnded;
+
+    FollowerFeed(long now, long link, FeedFrame.Follow follower, FollowerIdentity identity) {
+        this.link = link;
+        this.receivedAtMillis = now;
+        this.follower = follower;
+        this.identity = identity;
+    }
+
+    /** The next frame; null if the follower has all that there is. */
+    @Nullable
+    FeedFrame next(long now, @Nullable FeedStatus status) {
+        FeedFrame first = queued.poll();
+        if (first != null || status == null || !isServed()) {
+            return first;
+        }
+        PublishedState state = filter == null ? status.state() : filter.projection.state();
+        DeltaEncoder current = encoder;
+        if (isAliveDue(now, status)) {
+            namedRevision = Math.max(namedRevision, state.revision());
+            // An empty step goes first, so that the follower can compare the hash.
+            if (filter == null || current == null || !current.lacksOnlyRevisionOf(state)) {
+                return alive(now, status, state);
+            }
+        }
+        if (current == null || (!current.isInStep() && !begin(current, state))) {
+            return null;
+        }
+        byte[] part = current.next(PART_BYTES_MAX);
+        return new FeedFrame.Part(!current.isInStep(), Bytes.wrap(part));
+    }
+
+    /** Signs of life run down the tree in one wave, so that the age does not grow at each node by up to a second. */
+    private boolean isAliveDue(long now, FeedStatus status) {
+        return !status.cluster().equals(cluster)
+                || status.confirmedAtMillis() - confirmedAtMillis >= FeedTiming.ALIVE_MILLIS * 3 / 4
+                || now - aliveAtMillis >= FeedTiming.ALIVE_MILLIS * 3 / 2;
+    }
+
+    private FeedFrame alive(long now, FeedStatus status, PublishedState state) {
+        if (!status.cluster().equals(cluster)) {
+            encoder = null;
+            cluster = status.cluster();
+        }
+        confirmedAtMillis = status.confirmedAtMillis();
+        aliveAtMillis = now;
+        return new FeedFrame.Alive(status.cluster(), state.revision(), state.propertiesHash(), state.lastApplied(),
+                Math.max(0, now - confirmedAtMillis), status.path(),
+                status.formerClusters());
+    }
+
+    private boolean begin(DeltaEncoder current, PublishedState state) {
+        ResumePoint old = resumePoint;
+        if (old != null && old.revision() > state.revision()) {
+            return false;
+        } else if (old != null && state.had(old.revision(), old.hash())) {
+            current.resume(state, old.revision(), old.newestKey());
+        }
+        resumePoint = null;
+        return current.begin(state, namedRevision);
+    }
+
+    /** Ignored if it is about a cluster that this node has left meanwhile. */
+    void resume(FeedFrame.Resume resume) {
+        if (resume.cluster().equals(cluster)) {
+            encoder = new DeltaEncoder(filter != null);
+            resumePoint = resume.known();
+        }
+    }
+
+    /** @param frame an answer, a question, or of a trial */
+    void send(FeedFrame frame) {
+        if (!hasEnded) {
+            queued.add(frame);
+            namedRevision = Math.max(namedRevision, revisionIn(frame));
+        }
+    }
+
+    /** The revision that the follower needs for this frame; 0 for none. */
+    private static long revisionIn(FeedFrame frame) {
+        if (frame instanceof FeedFrame.Try request) {
+            return request.revision();
+        } else if (frame instanceof FeedFrame.Answer answer) {
+            ClusterRevision clusterRevision = answer.response().shownAt();
+            return clusterRevision == null ? 0 : clusterRevision.revision();
+        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
+            return check.inquiry() == null ? 0 : check.inquiry().revision();
+        }
+        return frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Await await ? await.revision() : 0;
+    }
+
+    /** The frame as this node may use it; null if it may not. */
+    @Nullable
+    FeedFrame filtered(FeedFrame frame) {
+        if (filter == null || hasEnded) {
+            return identity.tokenKey() == null ? frame : null;
+        }
+        ApplicationFilter.Result result = filter.up(frame);
+        if (result instanceof ApplicationFilter.Refused refused) {
+            send(refused.answer());
+        } else if (result instanceof ApplicationFilter.Forged) {
+            end();
+        }
+        return result instanceof ApplicationFilter.Passed passed ? passed.frame() : null;
+    }
+
+    /** A holder that lacks no change of its scope is as good as at the newest revision. */
+    long effectiveRevision(long reportedRevision) {
+        PublishedState state = filter == null ? null : filter.projection.state();
+        if (state == null || reportedRevision == 0 || !state.history().reaches(reportedRevision)) {
+            return reportedRevision;
+        }
+        Long lacking = state.history().firstAfter(reportedRevision);
+        return lacking != null ? lacking - 1 : Math.max(reportedRevision, state.revision());
+    }
+
+    /** False if {@code revision}, which this node has, is known to have nothing for the follower. */
+    boolean isConcernedBy(long revision) {
+        History history = filter == null ? null : filter.projection.state().history();
+        return history == null || !history.reaches(revision - 1) || history.find(revision) != null;
+    }
+
+    /** Adds what this node knows about the credentials of instances that the follower has reported. */
+    Instances withCredentials(Instances reported) {
+        if (filter != null) {
+            return reported.using(filter.token.id());
+        } else if (identity.kind() != FollowerIdentity.Kind.PEER) {
+            return reported.withCredentials(Map.of());
+        }
+        return follower.address() == null ? reported.using(Instances.PEER) : reported;
+    }
+
+    /** Asks the follower to leave. If it was accepted, it is served until it does. */
+    void refer(long now, List<String> addresses) {
+        queued.add(new FeedFrame.Refer(addresses));
+        referredAtMillis = now;
+    }
+
+    /** The store lacks its token. */
+    void reject(long now) {
+        queued.add(new FeedFrame.Rejected());
+        referredAtMillis = now;
+    }
+
+    /** The follower gets nothing more, and its link is closed. */
+    void end() {
+        hasEnded = true;
+        queued.clear();
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /** Whether it has a token of which this node does not know yet whether the store has it. */
+    boolean isUndecided() {
+        return identity.tokenKey() != null && filter == null && !isReferred();
+    }
+
+    boolean isServed() {
+        return !hasEnded && !isRefused() && !isUndecided();
+    }
+
+    boolean isReferred() {
+        return referredAtMillis != null;
+    }
+
+    /** Whether it was referred before it was accepted. Then it is never served. */
+    boolean isRefused() {
+        return isReferred() && cluster == null;
+    }
+
+    /** Whether the connection is to be closed: it has ended, or the follower is silent, or has not left in time. */
+    boolean isOver(long now) {
+        return hasEnded || now - receivedAtMillis > FeedTiming.AGE_MILLIS_MAX
+                || (referredAtMillis != null && now - referredAtMillis > FeedTiming.LEAVE_MILLIS_MAX);
+    }
+}

@@ -1,0 +1,68 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.raft.codec.ByteReader;
+import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
+import io.quarkiverse.raftconfig.raft.codec.MalformedException;
+
+/**
+ * Cuts the frames of one connection into packets, and puts them together again. Only large writes and their answers need more
+ * than one.
+ */
+public final class FrameFragmenter {
+    public static final int BYTES_MAX = 256 * 1024;
+
+    /** More than the largest import. The same as between members. */
+    static final int FRAME_BYTES_MAX = 40 * 1024 * 1024;
+
+    private ByteWriter received = new ByteWriter();
+
+    public static List<byte[]> of(FeedFrame frame) {
+        ByteWriter out = new ByteWriter();
+        out.u8(0);
+        FeedFrameCodec.write(out, frame);
+        if (out.size() <= BYTES_MAX) {
+            return List.of(out.toArray());
+        }
+        List<byte[]> packets = new ArrayList<>();
+        byte[] all = out.array();
+        for (int from = 1; from < out.size(); from += BYTES_MAX - 1) {
+            int to = Math.min(out.size(), from + BYTES_MAX - 1);
+            byte[] packet = Arrays.copyOfRange(all, from - 1, to);
+            packet[0] = (byte) (to < out.size() ? 1 : 0);
+            packets.add(packet);
+        }
+        return packets;
+    }
+
+    /**
+     * Takes the next packet of the connection.
+     *
+     * @return the frame that it completes; null if there is none, or if it is of a later version
+     * @throws MalformedException if the connection must be closed
+     */
+    public @Nullable FeedFrame received(byte[] packet) {
+        if (packet.length > BYTES_MAX || received.size() + packet.length > FRAME_BYTES_MAX) {
+            throw new MalformedException("a frame that is too large");
+        }
+        ByteReader in = new ByteReader(packet);
+        boolean isLast = in.u8() == 0;
+        if (isLast && received.size() == 0) {
+            return FeedFrameCodec.read(in);
+        }
+        while (in.remaining() > 0) {
+            received.u8(in.u8());
+        }
+        if (!isLast) {
+            return null;
+        }
+        ByteReader whole = new ByteReader(received.toArray());
+        received = new ByteWriter();
+        return FeedFrameCodec.read(whole);
+    }
+}

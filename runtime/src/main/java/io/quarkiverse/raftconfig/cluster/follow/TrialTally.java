@@ -1,0 +1,143 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+
+/**
+ * What the instances in a part of the tree say about a trial. The first four numbers count the instances that were asked to use
+ * the new values; during {@link FeedFrame.Step#CALL}, those that could be asked.
+ *
+ * @param open how many have not answered yet
+ * @param fine how many use the values, and have no problem
+ * @param objected how many have a problem with the values
+ * @param lost how many have disappeared, or no longer answer
+ * @param skipped how many can't try the values, because they were not ready before or have an earlier version. The HTTP API
+ *        calls them {@code unable}
+ * @param failingWithoutValues how many don't use the values, but have had a problem since the trial began: it has another cause
+ * @param readyBuilds the builds of the instances that could be asked; the first ones, as in {@link FeedFrame.Builds}
+ * @param results of the first {@link #RESULTS_MAX} instances; those with a problem come first
+ * @param uses what each build has done with the values. Instances of an earlier version don't report it
+ */
+public record TrialTally(long open, long fine, long objected, long lost, long skipped, long failingWithoutValues,
+        List<Build> readyBuilds,
+        List<InstanceResult> results, SortedMap<Build, Use> uses) {
+
+    public static final TrialTally NOBODY = new TrialTally(0, 0, 0, 0, 0, 0, List.of(), List.of());
+
+    /** One instance that can't try the values. */
+    public static final TrialTally SKIPPED = new TrialTally(0, 0, 0, 0, 1, 0, List.of(), List.of());
+
+    /** One instance that has a problem without the values. */
+    public static final TrialTally FAILING_WITHOUT_VALUES = new TrialTally(0, 0, 0, 0, 0, 1, List.of(), List.of());
+
+    /** The most results that a node passes on. */
+    static final int RESULTS_MAX = 16;
+
+    public TrialTally {
+        readyBuilds = readyBuilds.stream().sorted().distinct().limit(Build.ANNOUNCED_MAX).toList();
+        results = results.stream().sorted(Comparator.comparing(InstanceResult::vote)).limit(RESULTS_MAX).toList();
+        uses = Collections.unmodifiableSortedMap(new TreeMap<>(uses));
+    }
+
+    /** Without {@link #uses}. */
+    public TrialTally(long open, long fine, long objected, long lost, long skipped, long failingWithoutValues,
+            List<Build> readyBuilds,
+            List<InstanceResult> results) {
+        this(open, fine, objected, lost, skipped, failingWithoutValues, readyBuilds, results, Collections.emptySortedMap());
+    }
+
+    /** In the order in which they matter. */
+    public enum Vote {
+        OBJECTED,
+        LOST,
+        OPEN,
+        FINE
+    }
+
+    /** What a build has done with the new values. The later ones matter more. */
+    public enum Use {
+        /** It declares none of the properties. */
+        UNDECLARED,
+        /** No request came, and it has no health check for trials. So its instances are fine whatever the values are. */
+        IDLE,
+        /** It has handled requests, or has run its health checks for trials. */
+        AT_WORK
+    }
+
+    /**
+     * What one instance says about the values.
+     *
+     * @param instance the name of its node
+     * @param text why it objects, or what it has checked; contains no value of a property
+     */
+    public record InstanceResult(String instance, String application, Vote vote, String text) {
+
+        private static final int TEXT_MAX = 500;
+
+        public InstanceResult {
+            text = text.substring(0, Math.min(text.length(), TEXT_MAX));
+        }
+
+        /** For people. */
+        public String shown() {
+            String who = (application + " " + instance).strip();
+            return PropertyName.printable(who.isEmpty() ? text : who + ": " + text);
+        }
+    }
+
+    /** One instance, which could be asked. */
+    public static TrialTally of(Build build, InstanceResult result) {
+        Vote vote = result.vote();
+        return new TrialTally(vote == Vote.OPEN ? 1 : 0, vote == Vote.FINE ? 1 : 0, vote == Vote.OBJECTED ? 1 : 0,
+                vote == Vote.LOST ? 1 : 0, 0, 0, List.of(build), List.of(result));
+    }
+
+    public static TrialTally open(long count) {
+        return new TrialTally(count, 0, 0, 0, 0, 0, List.of(), List.of());
+    }
+
+    /** All that have been asked. */
+    public long asked() {
+        return open + fine + objected + lost;
+    }
+
+    public TrialTally and(TrialTally other) {
+        return sum(List.of(this, other));
+    }
+
+    /** In one pass: a node may have hundreds of parts below it, with hundreds of builds. */
+    public static TrialTally sum(List<TrialTally> parts) {
+        SortedMap<Build, Use> uses = new TreeMap<>();
+        parts.forEach(part -> part.uses
+                .forEach((build, use) -> uses.merge(build, use, (one, two) -> one.compareTo(two) > 0 ? one : two)));
+        return new TrialTally(sum(parts, it -> it.open), sum(parts, it -> it.fine), sum(parts, it -> it.objected),
+                sum(parts, it -> it.lost), sum(parts, it -> it.skipped), sum(parts, it -> it.failingWithoutValues),
+                parts.stream().flatMap(it -> it.readyBuilds.stream()).toList(),
+                parts.stream().flatMap(it -> it.results.stream()).toList(), uses);
+    }
+
+    private static long sum(List<TrialTally> parts, ToLongFunction<TrialTally> count) {
+        return parts.stream().mapToLong(count).sum();
+    }
+
+    /** The same with what this build has done. */
+    public TrialTally using(Build build, Use use) {
+        return and(new TrialTally(0, 0, 0, 0, 0, 0, List.of(), List.of(), new TreeMap<>(Map.of(build, use))));
+    }
+
+    /** The same after these instances have disappeared. */
+    public TrialTally lost(String reason) {
+        return new TrialTally(0, 0, objected, open + fine + lost, 0, 0, List.of(), results.stream()
+                .map(it -> it.vote() == Vote.OBJECTED ? it
+                        : new InstanceResult(it.instance(), it.application(), Vote.LOST, reason))
+                .toList());
+    }
+}

@@ -1,0 +1,76 @@
+package io.quarkiverse.raftconfig.cluster.node.trial;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
+import io.quarkiverse.raftconfig.cluster.ask.Followers;
+import io.quarkiverse.raftconfig.cluster.ask.OtherMembers;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrameCodec;
+import io.quarkiverse.raftconfig.cluster.trial.TrialParticipant;
+import io.quarkiverse.raftconfig.raft.NodeId;
+
+/** The nodes below a member that conducts a trial: its followers, then the other members, and the leader last. Thread-safe. */
+public final class DownstreamNodes implements TrialParticipant.Below {
+    /** More links than a node ever has to followers. */
+    private static final long FIRST_MEMBER = 1L << 48;
+
+    private final OtherMembers others;
+    private final Supplier<Followers> followers;
+    private final Supplier<@Nullable NodeId> leader;
+    private final TimeLimits limits;
+    private final Map<NodeId, Long> members = new ConcurrentSkipListMap<>();
+    private long lastMember = FIRST_MEMBER;
+
+    public DownstreamNodes(OtherMembers others, Supplier<Followers> followers, Supplier<@Nullable NodeId> leader,
+            TimeLimits limits) {
+        this.others = others;
+        this.followers = followers;
+        this.leader = leader;
+        this.limits = limits;
+    }
+
+    /** Each connection has a number of its own, so that a restarted member is not taken for the same process. */
+    public synchronized void connected(Set<NodeId> connected) {
+        members.keySet().retainAll(connected);
+        connected.forEach(member -> members.computeIfAbsent(member, it -> ++lastMember));
+    }
+
+    @Override
+    public List<Long> links() {
+        List<Long> links = new ArrayList<>(followers.get().links());
+        NodeId last = leader.get();
+        members.forEach((member, link) -> {
+            if (!member.equals(last)) {
+                links.add(link);
+            }
+        });
+        Long toLeader = last == null ? null : members.get(last);
+        if (toLeader != null) {
+            links.add(toLeader);
+        }
+        return links;
+    }
+
+    @Override
+    public void send(long link, FeedFrame.Try frame, Consumer<FeedFrame.Tried> answer) {
+        if (link <= FIRST_MEMBER) {
+            followers.get().send(link, frame, answer);
+            return;
+        }
+        var unused = others.ask(member -> Long.valueOf(link).equals(members.get(member)), FeedFrameCodec.encode(frame),
+                limits.trialAnswerMillis()).thenAccept(answers -> answers.forEach(it -> {
+                    if (FeedFrameCodec.decode(it) instanceof FeedFrame.Tried tried) {
+                        answer.accept(tried);
+                    }
+                }));
+    }
+}

@@ -1,0 +1,39 @@
+package io.quarkiverse.raftconfig.cluster.ports;
+
+import java.util.concurrent.RejectedExecutionException;
+
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
+
+/** The one thread on which a node runs. Nothing on it may block. */
+public interface NodeEventLoop {
+    /** Runs {@code task} on the loop, after all tasks given before by the same thread. From any thread. */
+    void execute(Runnable task);
+
+    /** Runs {@code task} on the loop once {@code delayMillis} have passed; at once if not positive. From any thread. */
+    Timer schedule(long delayMillis, Runnable task);
+
+    /** Monotonic milliseconds. From any thread. */
+    long nowMillis();
+
+    /** Milliseconds since 1970, which may go backwards. From any thread. */
+    long wallClockMillis();
+
+    /** The limits on the clock of this loop. Only a real clock needs others than those of production. */
+    default TimeLimits limits() {
+        return TimeLimits.PRODUCTION;
+    }
+
+    interface Timer {
+        /** The task does not run any more, if it has not begun. */
+        void cancel();
+    }
+
+    /** Gives a task to a thread, unless that has ended with the node or the application. */
+    static void unlessStopped(Runnable giveTask) {
+        try {
+            giveTask.run();
+        } catch (RejectedExecutionException e) {
+            // Nobody needs the result any more.
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.quarkiverse.raftconfig.cluster.trial;
+
+import org.jspecify.annotations.Nullable;
+
+/** Notices during a trial whether the application on this node is healthy. */
+public interface TrialHealthProbe {
+    /**
+     * Called about once a second during a trial, by one thread, which may block.
+     *
+     * @return what is worse than before the trial, without the value of a property; null if nothing is
+     */
+    @Nullable
+    String problem(Phase phase);
+
+    /** What the last call of {@link #problem} has looked at, with numbers, such as {@code 12 HTTP requests}. */
+    String looksAt();
+
+    /**
+     * Whether the application has done work in this phase that the last call has looked at. If not, its silence says nothing.
+     */
+    default boolean hasSeenWork() {
+        return false;
+    }
+
+    /** What the instances do now. */
+    enum Phase {
+        /** Nobody uses the new values yet: the application shows what is usual. */
+        BEFORE,
+        /** Others use them, and this application does not. */
+        WATCHING,
+        /** This application uses them. */
+        TRYING
+    }
+}

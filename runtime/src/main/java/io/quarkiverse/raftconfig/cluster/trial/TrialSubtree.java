@@ -1,0 +1,161 @@
+package io.quarkiverse.raftconfig.cluster.trial;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
+import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
+import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
+import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
+
+/** One trial on one node: its own application, and the nodes below it. */
+final class TrialSubtree {
+
+    private final LocalInstance self;
+    private final TimeLimits limits;
+    private final TrialTarget own;
+    private final boolean isLeftOut;
+    private final SortedMap<Long, DownstreamNode> below = new TreeMap<>();
+    /** A process that has started later does not try the values: they may be what has ended it before. */
+    private final boolean wasCalled;
+    private FeedFrame.Try last;
+    private FeedFrame.Try withChanges;
+    private FeedFrame.@Nullable About about;
+    private long receivedAtMillis;
+    /** Builds of which no instance was left when one was to be chosen. */
+    private List<Build> missing = List.of();
+
+    /** @param declares whether the application on this node declares one of these properties */
+    TrialSubtree(long now, LocalInstance self, FeedFrame.Try first, Predicate<List<String>> declares, TimeLimits limits) {
+        this.self = self;
+        this.limits = limits;
+        this.about = first.about();
+        this.own = new TrialTarget(self, about == null ? null : declares.test(about.names()), limits);
+        this.isLeftOut = first.leftOut().contains(self.build().application());
+        this.wasCalled = first.step() == Step.CALL;
+        this.last = first;
+        this.withChanges = first;
+        this.receivedAtMillis = now;
+    }
+
+    long trial() {
+        return last.trial();
+    }
+
+    boolean isOver(long now) {
+        return now - receivedAtMillis > limits.trialSilenceMillis();
+    }
+
+    /**
+     * @param links to the nodes below, in the order in which they are asked
+     * @return what to send to them
+     */
+    SortedMap<Long, FeedFrame.Try> received(long now, FeedFrame.Try request, List<Long> links) {
+        receivedAtMillis = now;
+        withChanges = request.changes() == null ? withChanges : request;
+        about = request.about() == null ? about : request.about();
+        links.forEach(link -> below.computeIfAbsent(link, it -> new DownstreamNode(now, limits)));
+        below.forEach((link, node) -> {
+            if (!links.contains(link)) {
+                node.lost();
+            }
+        });
+        // A request between members can be overtaken by the next one.
+        if (request.step().compareTo(last.step()) > 0) {
+            if (last.step() == Step.CALL) {
+                own.watches();
+            }
+            last = request;
+            if (request.step() == Step.ONE) {
+                missing = request.one().stream().filter(build -> !choose(now, build, links)).toList();
+            } else if (request.step() == Step.ALL || self.isOneOfTen(request.trial())) {
+                begin(now);
+            }
+        }
+        SortedMap<Long, FeedFrame.Try> next = new TreeMap<>();
+        below.forEach((link, node) -> {
+            FeedFrame.Try sent = node.next(now, last, withChanges, about);
+            if (sent != null) {
+                next.put(link, sent);
+            }
+        });
+        return next;
+    }
+
+    /** One of the nodes below rather than this one: less depends on them. The choice is final. */
+    private boolean choose(long now, Build build, List<Long> links) {
+        for (long link : links) {
+            DownstreamNode node = below.get(link);
+            if (node != null && node.isAble(build)) {
+                node.one.add(build);
+                return true;
+            }
+        }
+        if (self.build().equals(build)) {
+            begin(now);
+        }
+        return self.build().equals(build) && own.isTrying();
+    }
+
+    private void begin(long now) {
+        if (wasCalled && !isLeftOut && withChanges.changes() != null) {
+            own.begin(now);
+        }
+    }
+
+    void answered(long now, long link, FeedFrame.Tried tried) {
+        DownstreamNode node = below.get(link);
+        if (node != null) {
+            node.answered(now, tried);
+        }
+    }
+
+    void sampled(long now, HealthSample sample) {
+        own.sampled(now, sample);
+    }
+
+    Phase phase() {
+        return own.isTrying() ? Phase.TRYING : last.step() == Step.CALL ? Phase.BEFORE : Phase.WATCHING;
+    }
+
+    /** What the application of this node has to use; null for none. */
+    FeedFrame.@Nullable Try tries() {
+        return own.isTrying() ? withChanges : null;
+    }
+
+    /** Null if a node of an earlier version conducts the trial. */
+    FeedFrame.@Nullable About about() {
+        return about;
+    }
+
+    FeedFrame.Tried answer(long now) {
+        Step step = last.step();
+        List<TrialTally> parts = new ArrayList<>();
+        parts.add(isLeftOut ? TrialTally.NOBODY : own(now, step));
+        for (DownstreamNode node : below.values()) {
+            parts.add(node.tally(now, step));
+        }
+        for (Build build : missing) {
+            parts.add(TrialTally.of(build,
+                    new InstanceResult("", build.application(), Vote.LOST,
+                            "has no instance any more that could try the values")));
+        }
+        return new FeedFrame.Tried(trial(), step, TrialTally.sum(parts));
+    }
+
+    private TrialTally own(long now, Step step) {
+        if (step == Step.CALL) {
+            return own.readiness();
+        }
+        return own.isTrying() || step == Step.ALL ? own.opinion(now) : own.withoutValues();
+    }
+}

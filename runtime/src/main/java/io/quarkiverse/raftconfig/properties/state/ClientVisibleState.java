@@ -1,0 +1,259 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.RevisionCompacted;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+
+/**
+ * A state for clients: properties, plans, proposals and their history, without {@link InternalNames}. Secrets are as they are
+ * stored, except in a {@link DecryptedState}. Immutable.
+ * <p>
+ * A method that needs a revision which the history no longer has throws {@link RevisionCompacted}.
+ */
+public sealed class ClientVisibleState permits DecryptedState {
+    final PublishedState stored;
+    private volatile @Nullable ConfigTable table;
+
+    ClientVisibleState(PublishedState stored) {
+        this.stored = stored;
+    }
+
+    public long revision() {
+        return stored.revision();
+    }
+
+    /** As {@link PublishedState#repairs}. */
+    public int repairs() {
+        return stored.repairs();
+    }
+
+    /** As {@link PublishedState#sizeBytes()}: plans and proposals count too. */
+    public long sizeBytes() {
+        return stored.sizeBytes();
+    }
+
+    public @Nullable Property find(String name) {
+        return InternalNames.contain(name) ? null : stored.find(name);
+    }
+
+    public Optional<Property> get(String name) {
+        return Optional.ofNullable(find(name));
+    }
+
+    /** All properties. */
+    public ConfigTable table() {
+        ConfigTable cached = table;
+        if (cached == null) {
+            cached = InternalNames.without(stored.revision(), stored.table.byName());
+            table = cached;
+        }
+        return cached;
+    }
+
+    /**
+     * True for a name without a profile that has an encrypted value or plan, as it is or with one of these {@code profiles}.
+     */
+    public Predicate<String> encryptedWith(List<String> profiles) {
+        Predicate<String> isEncrypted = stored.encryptedNames();
+        return name -> isEncrypted.test(name)
+                || profiles.stream().anyMatch(it -> isEncrypted.test(ParsedName.withProfile(it, name)));
+    }
+
+    /** The profiles for which it has properties. */
+    public SortedSet<String> profiles() {
+        return table().below("%").properties().keySet().stream()
+                .flatMap(name -> Stream.ofNullable(ParsedName.of(name).profile()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** @param revision at most that of this state */
+    public ConfigTable at(long revision) {
+        return revision == revision() ? table() : stored.at(revision);
+    }
+
+    /** As {@link #at}, but temporary values have ended: a file with them would make them permanent. */
+    public ConfigTable lastingAt(long revision) {
+        return Plans.lasting(revision, stored.history().at(revision, stored.table.byName()));
+    }
+
+    /** As {@link PublishedState#asOf}. */
+    public ClientVisibleState asOf(long revision) {
+        return revision == revision() ? this : new ClientVisibleState(stored.asOf(revision));
+    }
+
+    /** As {@link History#reaches}. */
+    public boolean reaches(long revision) {
+        return stored.history().reaches(revision);
+    }
+
+    /** As {@link History#oldestRevision}. */
+    public long oldestRevision() {
+        return stored.history().oldestRevision();
+    }
+
+    /** As {@link History#find}. It has no changes if it only concerns plans, proposals or tokens. */
+    public @Nullable Revision findRevision(long revision) {
+        Revision found = stored.history().find(revision);
+        return found == null ? null : InternalNames.without(found);
+    }
+
+    /** As {@link History#firstAfter}. */
+    public @Nullable Long firstRevisionAfter(long revision) {
+        return stored.history().firstAfter(revision);
+    }
+
+    /** The oldest first. */
+    public List<Revision> revisionsAfter(long revision) {
+        return stored.history().after(revision).stream().map(InternalNames::without).toList();
+    }
+
+    /** All revisions in the history. */
+    public Stream<Revision> newestFirst() {
+        return stored.history().newestFirst().stream().map(InternalNames::without);
+    }
+
+    /** As {@link History#of}. */
+    public List<Revision> historyOf(String name) {
+        return InternalNames.contain(name) ? List.of() : stored.history().of(name);
+    }
+
+    /** The names that were changed after {@code revision}, as far as the history shows. */
+    public Set<String> changedAfter(long revision) {
+        Set<String> names = new HashSet<>(stored.history().changedAfter(revision));
+        names.removeIf(InternalNames::contain);
+        return names;
+    }
+
+    /** As {@link PublishedState#diff}. */
+    public List<PropertyChange> diff(long from, long to, String prefix) {
+        return diff(from, to, prefix, name -> false);
+    }
+
+    /** As {@link History#diff}. */
+    public List<PropertyChange> diff(long from, long to, String prefix, Predicate<String> hidden) {
+        return InternalNames.without(stored.history().diff(from, to, prefix, hidden));
+    }
+
+    /** The earliest first. */
+    public List<PlannedChange> plans() {
+        return Plans.in(stored);
+    }
+
+    /** What is planned for the property {@code name}; null for nothing. */
+    public @Nullable PlannedChange planOf(String name) {
+        return Plans.find(stored, name);
+    }
+
+    /** What is planned for the properties with these {@code names}. */
+    public List<PlannedChange> plansOf(Set<String> names) {
+        return Plans.of(stored, names);
+    }
+
+    /** What {@code revision} has done to plans; nothing if it does not exist yet. */
+    public List<PlanEvent> planEvents(long revision) {
+        Revision found = stored.history().find(revision);
+        return found == null ? List.of() : PlanEvent.in(found, stored.history().loggedAtMillis(revision));
+    }
+
+    /** As {@link PlanEvent#isByLeader}. */
+    public boolean isByLeader(long revision) {
+        Revision found = stored.history().find(revision);
+        return found != null && PlanEvent.isByLeader(found, stored.history().loggedAtMillis(revision));
+    }
+
+    /** The plans that the leader has dropped, unless their properties were written or planned since. The newest first. */
+    public List<PlanEvent> droppedPlans() {
+        List<PlanEvent> dropped = new ArrayList<>();
+        Set<String> since = new HashSet<>();
+        for (Revision revision : stored.history().newestFirst()) {
+            if (PlanEvent.reasonIn(revision) != null) {
+                planEvents(revision.revision()).stream()
+                        .filter(it -> it.type() == PlanEvent.Type.DROPPED && !since.contains(it.plan().name()))
+                        .forEach(dropped::add);
+            }
+            revision.changes().forEach(it -> since.add(Plans.nameOf(it.name())));
+        }
+        return dropped;
+    }
+
+    /** The tokens of all applications, the oldest first. */
+    public List<StoredToken> tokens() {
+        return StoredToken.in(stored);
+    }
+
+    /** Those that wait for approval, the newest first. */
+    public List<Proposal> proposals() {
+        return Proposal.in(stored);
+    }
+
+    /** The proposal that was made at {@code revision}; null if it is not there any more. */
+    public @Nullable Proposal proposal(long revision) {
+        return Proposal.find(stored, revision);
+    }
+
+    /** The proposal that was made at {@code revision}, even if it has ended; null if that revision has made none. */
+    public @Nullable Proposal proposalMadeAt(long revision) {
+        Revision made = stored.history().find(revision);
+        return made == null ? null
+                : Proposal.in(made.changes().stream().map(PropertyChange::after).filter(Objects::nonNull).toList()).stream()
+                        .findFirst().orElse(null);
+    }
+
+    /** The proposal that {@code revision} has ended; null for none. */
+    public @Nullable Proposal proposalEndedAt(long revision) {
+        Revision end = stored.history().find(revision);
+        return end == null ? null : endedBy(end).stream().findFirst().orElse(null);
+    }
+
+    /** The proposals that have ended, as far as the history goes back. The newest end is the first. */
+    public Stream<Proposal.Ended> endedProposals() {
+        return stored.history().newestFirst().stream().flatMap(end -> endedBy(end).stream()
+                .map(it -> new Proposal.Ended(it, InternalNames.without(end))));
+    }
+
+    /** A retirement removes the other proposals of its application. Nobody has approved or rejected those. */
+    private static List<Proposal> endedBy(Revision revision) {
+        List<Proposal> removed = Proposal.in(revision.changes().stream().filter(it -> it.after() == null)
+                .map(PropertyChange::before).filter(Objects::nonNull).toList());
+        List<Proposal> retirements = removed.stream().filter(it -> it.retires() != null).toList();
+        return retirements.isEmpty() ? removed : retirements;
+    }
+
+    /** Whether it can be approved: nobody has changed it or one of its properties since. */
+    public boolean holds(Proposal proposal) {
+        return proposal.holds(stored);
+    }
+
+    /** As {@link Proposal#changedSince}. */
+    public List<String> changedSince(Proposal proposal) {
+        return proposal.changedSince(stored);
+    }
+
+    /** What the approval of {@code proposal} would change in this state. */
+    public Proposal.Difference differenceOf(Proposal proposal) {
+        return proposal.differenceFrom(stored);
+    }
+
+    /** Without values. */
+    @Override
+    public String toString() {
+        return "state at revision " + revision();
+    }
+}

@@ -1,0 +1,124 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/** The stored outcomes by idempotency key, the oldest first. Immutable. */
+record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<IdempotencyRecord.Key, IdempotencyRecord> byKey) {
+    static final IdempotencyTable EMPTY = new IdempotencyTable(TreePMap.empty(), TreePMap.empty());
+
+    int size() {
+        return byIndex.size();
+    }
+
+    /** The index of the newest key; 0 for none. */
+    long newestIndex() {
+        return byIndex.isEmpty() ? 0 : byIndex.lastKey();
+    }
+
+    /**
+     * The stored outcome of an earlier command with the same key. This also finds keys from before the cluster stored callers:
+     * otherwise a write that is retried during an update would be applied twice. Part of the format.
+     */
+    @Nullable
+    IdempotencyRecord find(IdempotencyRecord.Key key, boolean namesCallers) {
+        IdempotencyRecord found = byKey.get(key);
+        return found != null || !namesCallers ? found : byKey.get(new IdempotencyRecord.Key("", key.key()));
+    }
+
+    /**
+     * A unique index for the next key, larger than all others. This is the index of its entry, unless a restore has brought
+     * keys with larger indexes from another log. Part of the format.
+     */
+    long next(long index) {
+        return byIndex.isEmpty() ? index : Math.max(index, byIndex.lastKey() + 1);
+    }
+
+    IdempotencyTable with(IdempotencyRecord remembered) {
+        return new IdempotencyTable(byIndex.plus(remembered.index, remembered), byKey.plus(remembered.key, remembered));
+    }
+
+    /** Without the keys that are {@code ageMillis} old or older. Times never fall along a log. Part of the format. */
+    IdempotencyTable withoutExpired(long nowMillis, long ageMillis) {
+        return withoutOldest(it -> it.hasExpired(nowMillis, ageMillis));
+    }
+
+    private IdempotencyTable withoutOldest(Predicate<IdempotencyRecord> isForgotten) {
+        IdempotencyTable rest = this;
+        while (!rest.byIndex.isEmpty() && isForgotten.test(rest.byIndex.firstEntry().getValue())) {
+            IdempotencyRecord oldest = rest.byIndex.firstEntry().getValue();
+            rest = new IdempotencyTable(rest.byIndex.minusFirstEntry(), rest.byKey.minus(oldest.key));
+        }
+        return rest;
+    }
+
+    /** Those that were sent with this beginning, by any caller. */
+    IdempotencyTable beginningWith(String prefix) {
+        IdempotencyTable found = EMPTY;
+        for (IdempotencyRecord remembered : byKey.subMap(new IdempotencyRecord.Key("", prefix),
+                new IdempotencyRecord.Key("", prefix + Character.MAX_VALUE)).values()) {
+            found = found.with(remembered);
+        }
+        return found;
+    }
+
+    /**
+     * Returns {@code later.beginningWith(prefix)}. This must be {@code earlier.beginningWith(prefix)}. It only looks at what
+     * has changed.
+     */
+    IdempotencyTable updated(String prefix, IdempotencyTable earlier, IdempotencyTable later) {
+        IdempotencyTable found = withoutOldest(it -> !later.byIndex.containsKey(it.index));
+        for (IdempotencyRecord remembered : later.byIndex.tailMap(earlier.newestIndex(), false).values()) {
+            found = remembered.key.key().startsWith(prefix) ? found.with(remembered) : found;
+        }
+        return found;
+    }
+
+    /** What a follower lacks that has the keys up to {@code index}: the index of the oldest key, and the newer keys. */
+    void writeAfter(StateWriter out, long index) {
+        out.number(byIndex.isEmpty() ? Long.MAX_VALUE : byIndex.firstKey())
+                .all(byIndex.tailMap(index, false).values(), (to, remembered) -> remembered.writeTo(to, true));
+    }
+
+    /** These keys after {@link #writeAfter}. */
+    IdempotencyTable followedBy(StateReader in) {
+        long oldest = in.number();
+        IdempotencyTable all = withoutOldest(it -> it.index < oldest);
+        for (IdempotencyRecord remembered : in.all(it -> IdempotencyRecord.readFrom(it, true))) {
+            if (remembered.index <= all.newestIndex() || all.byKey.containsKey(remembered.key)) {
+                throw new MalformedStateException("the remembered keys are not in order");
+            }
+            all = all.with(remembered);
+        }
+        return all;
+    }
+
+    boolean hasShownTimes() {
+        return byIndex.values().stream().anyMatch(IdempotencyRecord::hasShownTime);
+    }
+
+    void writeTo(StateWriter out, boolean withShownTimes) {
+        out.all(byIndex.values(), (to, remembered) -> remembered.writeTo(to, withShownTimes));
+    }
+
+    static IdempotencyTable readFrom(StateReader in, boolean withShownTimes) {
+        // Not key by key with persistent maps, which is slow: there may be very many, and a restore is read between two heartbeats.
+        SortedMap<Long, IdempotencyRecord> byIndex = new TreeMap<>();
+        SortedMap<IdempotencyRecord.Key, IdempotencyRecord> byKey = new TreeMap<>();
+        IdempotencyRecord before = null;
+        for (IdempotencyRecord remembered : in.all(it -> IdempotencyRecord.readFrom(it, withShownTimes))) {
+            boolean inOrder = before == null
+                    || (before.index < remembered.index && before.atMillis <= remembered.atMillis);
+            if (!inOrder || byKey.put(remembered.key, remembered) != null) {
+                throw new MalformedStateException("the remembered keys are not in order");
+            }
+            byIndex.put(remembered.index, remembered);
+            before = remembered;
+        }
+        return new IdempotencyTable(TreePMap.fromSortedMap(byIndex), TreePMap.fromSortedMap(byKey));
+    }
+}

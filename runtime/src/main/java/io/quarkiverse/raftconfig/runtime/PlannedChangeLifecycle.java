@@ -1,0 +1,61 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
+
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.writes.DuePlans;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkus.arc.Arc;
+import io.quarkus.runtime.StartupEvent;
+
+/** Lets this node make planned changes while it leads, from the start of the application to the beginning of its stop. */
+@Singleton
+public class PlannedChangeLifecycle {
+    private final Instance<ConfigClient> client;
+
+    @Inject
+    public PlannedChangeLifecycle(Instance<ConfigClient> client) {
+        this.client = client;
+    }
+
+    void begin(@Observes StartupEvent started) {
+        EmbeddedNode node = RaftConfigHolder.runningOrNull();
+        if (node == null || !(node.node() instanceof MemberNode member)) {
+            return;
+        }
+        ExecutorService workers = Arc.container().getExecutorService();
+        // The status changes a moment after the event.
+        AtomicReference<@Nullable Boolean> leads = new AtomicReference<>();
+        DuePlans due = new DuePlans(member::state, () -> !node.stopping()
+                && Objects.requireNonNullElseGet(leads.get(), () -> member.status().role() == Role.LEADER),
+                () -> client.get().writer(), node.encryption(), member::clocks, member::stops,
+                (delay, task) -> node.later(delay, () -> NodeEventLoop.unlessStopped(() -> workers.execute(task))));
+        member.addListener(new NodeListener() {
+            @Override
+            public void stateChanged(PublishedState before, PublishedState after) {
+                due.changed();
+            }
+
+            @Override
+            public void leaderChanged(@Nullable NodeId leader, long term) {
+                leads.set(member.status().identity().nodeId().equals(leader));
+                due.changed();
+            }
+        });
+        due.changed();
+    }
+}

@@ -1,0 +1,64 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+
+/**
+ * Which replicated properties may have prevented a start of the application, for the log: names only, no values.
+ *
+ * @param valuesBefore the value of {@code startup.values} that starts the application without these changes
+ * @param changes a sentence about each property, who has changed it, and when
+ */
+record StartFailureSuspects(String valuesBefore, String changes) {
+    private static final String NONE = "none";
+
+    /**
+     * @param read what the application has read
+     * @param isRead false for the names that can't have had an effect on it
+     * @param lastGood the revision with which it last started; null if unknown
+     */
+    static StartFailureSuspects of(ClientVisibleState read, Predicate<String> isRead, @Nullable Long lastGood) {
+        if (lastGood == null || lastGood > read.revision() || !read.reaches(lastGood)) {
+            Map<String, Revision> last = changed(read, isRead, 0);
+            return new StartFailureSuspects(NONE, last.isEmpty() ? "But the history has no change of a property that it reads."
+                    : "The last changes were: " + shown(last) + ".");
+        }
+        Map<String, Revision> changed = changed(read, isRead, lastGood);
+        Set<String> different = read.diff(lastGood, read.revision(), "").stream().map(PropertyChange::name)
+                .collect(Collectors.toSet());
+        changed.keySet().retainAll(different);
+        String since = " since the application last started on this node, at revision " + lastGood;
+        return changed.isEmpty() ? new StartFailureSuspects(NONE, "But no replicated property has changed" + since + ".")
+                : new StartFailureSuspects(lastGood == 0 ? NONE : lastGood.toString(),
+                        "Changed" + since + ": " + shown(changed) + ".");
+    }
+
+    /** The last revision that changed each property after {@code since}; the newest first. */
+    private static Map<String, Revision> changed(ClientVisibleState read, Predicate<String> isRead, long since) {
+        Map<String, Revision> changed = new LinkedHashMap<>();
+        for (Revision revision : read.newestFirst().toList()) {
+            if (revision.revision() > since && revision.revision() <= read.revision()) {
+                revision.changes().stream().map(PropertyChange::name).filter(isRead)
+                        .forEach(it -> changed.putIfAbsent(it, revision));
+            }
+        }
+        return changed;
+    }
+
+    private static String shown(Map<String, Revision> changed) {
+        return PropertyName.shortened(changed.entrySet(), it -> it.getKey() + " (revision " + it.getValue().revision()
+                + (it.getValue().by().isEmpty() ? "" : " by " + it.getValue().by())
+                + " at " + it.getValue().at().truncatedTo(ChronoUnit.SECONDS) + ")");
+    }
+}

@@ -1,0 +1,423 @@
+package io.quarkiverse.raftconfig.runtime.live;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Member;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.context.spi.Contextual;
+import jakarta.enterprise.context.spi.CreationalContext;
+
+import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
+import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.InjectableBean;
+import io.quarkus.arc.InjectableContext;
+import io.smallrye.config.SmallRyeConfig;
+
+/**
+ * The instances of {@link ConfigScoped} beans. One {@link ReloadCycle} at a time replaces them in the background, and publishes
+ * all
+ * of its instances with one write. So a caller of a bean that has an instance never waits.
+ * <p>
+ * The first instance of a bean is created as in any other scope, by its first caller. That does not wait for other beans: a
+ * constructor may be waiting for this very thread.
+ */
+public final class ConfigScopeContext implements InjectableContext {
+    private static final ThreadLocal<@Nullable ReloadCycle> OF_THREAD = new ThreadLocal<>();
+
+    private final ReplacedInstances replaced = new ReplacedInstances();
+    private final NonReloadableBeans nonReloadable = new NonReloadableBeans();
+    private final KeptValueTracker keptValueTracker = new KeptValueTracker(this);
+    private final NonReloadableCreationDetector creationDetector = new NonReloadableCreationDetector();
+    private final Map<Contextual<?>, Lock> firstCreations = new ConcurrentHashMap<>();
+    /** How many threads run a round. Usually none does, and a call does not need {@link #OF_THREAD}. */
+    private final AtomicInteger rounds = new AtomicInteger();
+    /** Never changed after it was published. */
+    private volatile Map<Contextual<?>, BeanSlot> slots = Map.of();
+    /** The round that replaces instances now. */
+    private volatile @Nullable ReloadCycle replacing;
+    private volatile @Nullable ReloadEnvironment environment;
+    private volatile Supplier<CompletableFuture<Void>> catchUp = () -> CompletableFuture.completedFuture(null);
+    private volatile Set<String> listingBeans = Set.of();
+    /** Guarded by this. */
+    private boolean isDestroyed;
+
+    public static ConfigScopeContext ofApplication() {
+        return (ConfigScopeContext) Arc.container().getActiveContext(ConfigScoped.class);
+    }
+
+    /**
+     * From now on, what a creation reads is recorded.
+     *
+     * @param rounds begins a round in the background, and completes when it has ended
+     */
+    void use(ReloadEnvironment environment, Supplier<CompletableFuture<Void>> rounds) {
+        this.environment = environment;
+        catchUp = rounds;
+    }
+
+    /** @param identifiers of the beans whose creation lists the names of the configuration */
+    public void listNames(Set<String> identifiers) {
+        listingBeans = identifiers;
+    }
+
+    /** @param packages of the application's own classes. {@code keptBy} names those rather than a library */
+    public void setApplicationPackages(Set<String> packages) {
+        keptValueTracker.setApplicationPackages(packages);
+    }
+
+    /** See {@link KeptValueTracker#holdFromTheStart}. */
+    public void holdFromTheStart(Map<String, List<String>> prefixesByPlace) {
+        keptValueTracker.holdFromTheStart(prefixesByPlace);
+    }
+
+    /** Called while {@code bean} is created. SmallRye Config lists names from a cache, so only the build can find that out. */
+    void recordListing(InjectableBean<?> bean) {
+        if (listingBeans.contains(bean.getIdentifier())) {
+            Objects.requireNonNull(environment).values().dependOnNamesBelow("");
+        }
+    }
+
+    public NonReloadableBeans nonReloadable() {
+        return nonReloadable;
+    }
+
+    /** Null until the configuration is complete. */
+    public @Nullable ReloadEnvironment environment() {
+        return environment;
+    }
+
+    KeptValueTracker keptValueTracker() {
+        return keptValueTracker;
+    }
+
+    /**
+     * Calls code whose result may keep the values that it sees. See {@link KeptValueTracker}.
+     *
+     * @param isDependent whether the result belongs to the bean that injects it
+     */
+    <T extends @Nullable Object> T runKeeping(String place, boolean isDependent, Callable<T> code) throws Exception {
+        return isDependent && keptValueTracker.isInLiveCreation() ? code.call() : keptValueTracker.runAs(place, code);
+    }
+
+    /**
+     * The configuration for an injection that must get the held values.
+     *
+     * @param into the member that gets the value
+     * @return null if the application's configuration has the right values for it
+     */
+    public @Nullable SmallRyeConfig heldConfig(Member into) {
+        ReloadEnvironment complete = environment;
+        return complete == null ? null : complete.heldConfig(into, creation());
+    }
+
+    void updateSoon() {
+        var unused = catchUp.get();
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public <T> @Nullable T get(Contextual<T> bean) {
+        if (nonReloadable.has(bean)) {
+            return nonReloadable.get(bean);
+        }
+        ReloadCycle cycle = cycle();
+        BeanSlot slot = cycle == null ? slots.get(bean) : cycle.slotOf((InjectableBean<?>) bean);
+        ReloadEnvironment complete = environment;
+        if (slot != null && slot.used() != null && complete != null && slot.used().hasTriedValues(complete.state())
+                && wouldBeKept(slot.used())) {
+            slot = untried(slot.used(), complete);
+        }
+        if (slot != null && keptValueTracker.isRunning() && slot.used() != null) {
+            keptValueTracker.called(slot.used());
+        }
+        return slot == null ? null : (T) slot.handOut();
+    }
+
+    /** A cached method keeps only what counts as a copy. Its calls of a REST client, for instance, are part of the trial. */
+    private boolean wouldBeKept(BeanCreation called) {
+        return (called.canBeKept() && keptValueTracker.isOnThisThread()) || creationDetector.isOnStack(Arc.container(), this);
+    }
+
+    /** An instance with the stored values. It is destroyed like one that was replaced. */
+    private BeanSlot untried(BeanCreation tried, ReloadEnvironment from) {
+        BeanSlot slot = tried.untried;
+        if (slot == null || slot.used() == null || slot.used().calls.isDestroyed()
+                || slot.used().differsIn(from.state().get().committed().seen())) {
+            ReloadCycle cycle = ReloadCycle.ofUntriedInstance(tried.bean, slots, from);
+            slot = Objects.requireNonNull(run(cycle).get(tried.bean));
+            cycle.created().forEach(replaced::add);
+            tried.untried = slot;
+            updateSoon();
+        }
+        if (slot.used() == null) {
+            throw slot.missing();
+        }
+        return slot;
+    }
+
+    @Override
+    public <T> T get(Contextual<T> bean, CreationalContext<T> unused) {
+        return nonReloadable.has(bean) ? nonReloadable.require(bean) : require(bean);
+    }
+
+    /** @throws RuntimeException of its creation, if the bean has no instance and can't get one */
+    <T> T require(Contextual<T> bean) {
+        createFirst((InjectableBean<?>) bean);
+        T instance = get(bean);
+        if (instance == null) {
+            throw slots.getOrDefault(bean, BeanSlot.EMPTY).missing();
+        }
+        return instance;
+    }
+
+    /** Tries to create an instance on this thread, unless the bean has one. */
+    void createFirst(InjectableBean<?> bean) {
+        Lock lock = firstCreations.computeIfAbsent(bean, it -> new ReentrantLock());
+        lock.lock();
+        try {
+            if (cycle() != null ? get(bean) == null : used(bean).isEmpty()) {
+                ReloadCycle cycle = ReloadCycle.ofFirstInstance(bean, slots, environment);
+                publish(cycle, run(cycle));
+                // A change may have come while the bean had no slot.
+                updateSoon();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Replaces the instances that the newest state has outdated. Called by one thread at a time.
+     *
+     * @param begun the round to continue, from {@link #giveUpSlowCycle}; null for a new one
+     * @return false if the round was given up
+     */
+    boolean update(@Nullable ReloadCycle begun) {
+        ReloadEnvironment from = Objects.requireNonNull(environment);
+        for (ReloadCycle cycle = begun != null ? begun : ReloadCycle.ofChange(slots, from);; cycle = ReloadCycle.ofChange(slots,
+                from)) {
+            replacing = cycle;
+            Map<Contextual<?>, BeanSlot> result;
+            try {
+                result = run(cycle);
+            } catch (CancellationException e) {
+                return false;
+            }
+            replacing = null;
+            if (!cycle.isSpoiledBy(from.state().get())) {
+                publish(cycle, result);
+                return true;
+            }
+            cycle.created().forEach(replaced::add);
+        }
+    }
+
+    private Map<Contextual<?>, BeanSlot> run(ReloadCycle cycle) {
+        ReloadCycle outer = OF_THREAD.get();
+        OF_THREAD.set(cycle);
+        rounds.incrementAndGet();
+        try {
+            return cycle.run();
+        } finally {
+            rounds.decrementAndGet();
+            if (outer == null) {
+                OF_THREAD.remove();
+            } else {
+                OF_THREAD.set(outer);
+            }
+        }
+    }
+
+    private @Nullable ReloadCycle cycle() {
+        return rounds.get() == 0 ? null : OF_THREAD.get();
+    }
+
+    private void publish(ReloadCycle cycle, Map<Contextual<?>, BeanSlot> result) {
+        if (!merge(cycle, result)) {
+            cycle.created().forEach(BeanCreation::destroy);
+        }
+    }
+
+    /** False if the application has stopped, and no caller waits for the result. */
+    private synchronized boolean merge(ReloadCycle cycle, Map<Contextual<?>, BeanSlot> result) {
+        if (isDestroyed && !cycle.isOfFirstInstance()) {
+            return false;
+        }
+        Map<Contextual<?>, BeanSlot> before = slots;
+        Map<Contextual<?>, BeanSlot> after = new HashMap<>(before);
+        List<BeanCreation> unused = new ArrayList<>(cycle.created());
+        result.forEach((bean, slot) -> {
+            BeanSlot old = before.getOrDefault(bean, BeanSlot.EMPTY);
+            // If another thread has given the bean an instance meanwhile, that one stays.
+            if (old.used() == cycle.slotBefore(bean).used()) {
+                after.put(bean, slot);
+                unused.remove(slot.used());
+                if (old.used() != null && old.used() != slot.used()) {
+                    unused.add(old.used());
+                }
+                if (old.used() != null && slot.used() == null) {
+                    RaftConfigLog.LOG.instanceLost(Objects.requireNonNull(slot.failed()).failure().toString());
+                }
+            }
+        });
+        slots = after;
+        unused.forEach(replaced::add);
+        StateWithTrial state = cycle.state();
+        after.forEach((bean, slot) -> {
+            ReloadFailure failure = slot.failure();
+            if (failure != null && state != null && failure != before.getOrDefault(bean, BeanSlot.EMPTY).failure()) {
+                failure.log(state);
+            }
+        });
+        return true;
+    }
+
+    /** Called once a second. See {@link ReloadCycle#giveUp}. */
+    @Nullable
+    ReloadCycle giveUpSlowCycle() {
+        ReloadCycle cycle = replacing;
+        return cycle == null ? null : cycle.giveUp(Objects.requireNonNull(environment).state().get());
+    }
+
+    /** Called once a second. Returns whether it is time to repeat a creation that has failed. */
+    boolean countDownToRetries() {
+        List<BeanSlot.Failed> failures = slots.values().stream().filter(it -> it.failure() != null)
+                .map(it -> Objects.requireNonNull(it.failed())).toList();
+        failures.forEach(it -> it.secondsLeft().updateAndGet(left -> Math.max(0, left - 1)));
+        return failures.stream().anyMatch(BeanSlot.Failed::isDue);
+    }
+
+    /** Called once a second. Returns the replaced instances that can be destroyed now. */
+    List<BeanCreation> takeUnused() {
+        return replaced.takeUnused(used());
+    }
+
+    /** Whether one of the methods that are called once a second may have something to do. */
+    boolean hasWork() {
+        return !replaced.isEmpty() || failures().findAny().isPresent();
+    }
+
+    private Stream<BeanCreation> used() {
+        return slots.values().stream().flatMap(it -> Stream.ofNullable(it.used()));
+    }
+
+    Optional<BeanCreation> used(Contextual<?> bean) {
+        return Optional.ofNullable(slots.getOrDefault(bean, BeanSlot.EMPTY).used());
+    }
+
+    Stream<RecordedInputs> inputs(Predicate<BeanCreation> which) {
+        return used().filter(which).flatMap(it -> Stream.ofNullable(it.inputs));
+    }
+
+    Stream<ReloadFailure> failures() {
+        return slots.values().stream().flatMap(it -> Stream.ofNullable(it.failure()));
+    }
+
+    Stream<RejectedValues> rejections(StateWithTrial state) {
+        return slots.values().stream().flatMap(it -> Stream.ofNullable(it.rejection(state)));
+    }
+
+    /** The bean that this thread creates now; null if there is none. */
+    public @Nullable InjectableBean<?> beanInCreation() {
+        BeanCreation creation = creation();
+        return creation == null ? null : creation.bean;
+    }
+
+    @Nullable
+    BeanCreation creation() {
+        ReloadCycle cycle = cycle();
+        return cycle == null ? null : cycle.creation();
+    }
+
+    /** Describes the bean whose instance is being replaced now. */
+    public String creating() {
+        ReloadCycle cycle = replacing;
+        BeanCreation creation = cycle == null ? null : cycle.creation();
+        return creation == null ? "beans" : BeanCreation.describe(creation.bean);
+    }
+
+    /**
+     * Destroys each instance before those that it was made from. REST clients come last, because a {@code @PreDestroy} method
+     * may call one.
+     * <p>
+     * ArC destroys the {@code @Singleton} beans after that. As with {@code @ApplicationScoped}, a bean that they call then gets
+     * a new instance, which is never destroyed.
+     */
+    @Override
+    public void destroy() {
+        synchronized (this) {
+            isDestroyed = true;
+        }
+        nonReloadable.destroy();
+        List<BeanCreation> all = Stream.concat(used(), replaced.take(it -> true).stream())
+                .sorted(Comparator.comparing((BeanCreation it) -> !BeanCreation.isRestClient(it.bean))
+                        .thenComparing(BeanCreation::order)
+                        .reversed())
+                .toList();
+        all.forEach(BeanCreation::destroy);
+        synchronized (this) {
+            Map<Contextual<?>, BeanSlot> left = new HashMap<>(slots);
+            // A mapping has nothing to close, and a new one might fail with the present values.
+            all.stream().filter(it -> !BeanCreation.isMapping(it.bean)).forEach(it -> left.remove(it.bean));
+            slots = left;
+        }
+    }
+
+    /** Returns when the bean has a new instance, or has failed to get one. The old one is destroyed as after a change. */
+    @Override
+    public void destroy(Contextual<?> bean) {
+        if (nonReloadable.has(bean)) {
+            nonReloadable.destroy(bean);
+            return;
+        }
+        BeanCreation used = slots.getOrDefault(bean, BeanSlot.EMPTY).used();
+        if (used != null) {
+            used.isDiscarded = true;
+            CompletableFuture<Void> done = catchUp.get();
+            if (cycle() == null) {
+                done.join();
+            }
+        }
+    }
+
+    @Override
+    public Class<? extends Annotation> getScope() {
+        return ConfigScoped.class;
+    }
+
+    @Override
+    public boolean isActive() {
+        return true;
+    }
+
+    @Override
+    public ContextState getState() {
+        Map<InjectableBean<?>, Object> instances = nonReloadable.instances();
+        used().forEach(it -> instances.put(it.bean, Objects.requireNonNull(it.instance())));
+        return () -> instances;
+    }
+}

@@ -1,0 +1,265 @@
+package io.quarkiverse.raftconfig.runtime.live;
+
+import java.lang.StackWalker.StackFrame;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.inject.spi.Bean;
+
+import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
+import io.quarkiverse.raftconfig.runtime.uses.KeptValues;
+import io.quarkus.arc.ClientProxy;
+import io.quarkus.arc.InjectableBean;
+import io.quarkus.runtime.Application;
+
+/**
+ * Watches code whose results last until a restart: the start of the application, and the code with {@link MayKeepValues}. Such
+ * code
+ * may keep what it gets from a live mapping or bean, so each of its calls becomes a {@link KeptValues}. Thread-safe.
+ * <p>
+ * The build knows which code that is, and which methods of mappings it calls directly. These names are held from the start, on
+ * all instances alike. Other calls count when they happen, such as those in lambdas. The call stack only shows what ArC does
+ * not pass on: the method of a proxy that was called, and its caller.
+ */
+final class KeptValueTracker {
+    private static final ThreadLocal<@Nullable Keeper> OF_THREAD = new ThreadLocal<>();
+
+    private final ConfigScopeContext context;
+    /** The number of threads in such code, plus one during the start. While it is 0, a call checks nothing else. */
+    private final AtomicInteger keepers = new AtomicInteger(1);
+    private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+    private volatile Set<String> applicationPackages = Set.of();
+    private volatile Map<String, List<String>> knownCalls = Map.of();
+    private volatile boolean isStarting = true;
+    /** Null before the first observer of the start: until then, the application has no threads of its own. */
+    private volatile @Nullable Thread starter;
+    /** Null until the beans have instances whose inputs are known. */
+    private volatile @Nullable ReloadEnvironment begunWith;
+
+    /**
+     * @param during the live creation in progress when the code began. Calls by a later one are its inputs, not copies
+     * @param creator null unless the code is the creation of a bean: then the class with which ArC creates it
+     * @param outer the code that has called this one
+     */
+    private record Keeper(String place, @Nullable BeanCreation during, @Nullable Class<?> creator, @Nullable Keeper outer) {
+    }
+
+    /** @param prefix of the names that the call can return; empty for all that the bean has read */
+    private record Call(String place, InjectableBean<?> bean, String prefix) {
+    }
+
+    KeptValueTracker(ConfigScopeContext context) {
+        this.context = context;
+    }
+
+    /**
+     * Called by the thread of the start, before its first observer.
+     *
+     * @param allReads whether it counts as a copy too if such code reads the configuration itself
+     */
+    void startsOnThisThread(ReloadEnvironment environment, boolean allReads) {
+        starter = Thread.currentThread();
+        Map<String, String> lookedUp = environment.schema().placesOfUnknownLifetime();
+        environment.reads().onRead(name -> {
+            String place = lookedUp.containsKey(name) ? lookedUp.get(name) : allReads && isRunning() ? place() : null;
+            if (place != null && !environment.readers().isKeptByRead(name) && !isCreatingProxy()) {
+                StateWithTrial now = environment.state().get();
+                StateWithTrial seen = now.hasTrial() && environment.source().runsKeepingCode() ? now.committed().seen() : now;
+                environment.readers().addRead(name, kept(place, name::equals, seen.hypothetical(), environment));
+            }
+        });
+    }
+
+    void setApplicationPackages(Set<String> packages) {
+        applicationPackages = packages;
+    }
+
+    /** @param prefixesByPlace for code that may not have run yet, the names that the called methods of mappings return */
+    void holdFromTheStart(Map<String, List<String>> prefixesByPlace) {
+        knownCalls = prefixesByPlace;
+    }
+
+    /** Hands over the calls so far, and from now on each new one. */
+    void begin(ReloadEnvironment environment) {
+        begunWith = environment;
+        HypotheticalState atStart = environment.held().atStart();
+        knownCalls.forEach((place, prefixes) -> environment.readers().addCall(new KeptValues(place,
+                name -> prefixes.stream().anyMatch(prefix -> ParsedName.isBelow(prefix, name))
+                        && environment.schema().declarationsOf(name).stream().anyMatch(Declaration::mapped),
+                atStart, atStart, true)));
+        calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, environment)));
+    }
+
+    void startHasEnded() {
+        isStarting = false;
+        keepers.decrementAndGet();
+    }
+
+    /** Runs {@code code}, and records each live value that it gets as a copy by {@code place}. */
+    <T extends @Nullable Object> T runAs(String place, Callable<T> code) throws Exception {
+        Keeper outer = OF_THREAD.get();
+        enter(new Keeper(place, context.creation(), null, outer));
+        try {
+            return code.call();
+        } finally {
+            enter(outer);
+        }
+    }
+
+    /** This thread begins to create {@code bean}. Until {@link #creationEnds}, its calls are copies by that bean. */
+    void creationBegins(Bean<?> bean) {
+        enter(new Keeper(bean.getBeanClass().getName(), context.creation(), bean.getClass(), OF_THREAD.get()));
+    }
+
+    void creationEnds(Bean<?> bean) {
+        for (Keeper keeper = OF_THREAD.get(); keeper != null; keeper = keeper.outer) {
+            if (keeper.creator == bean.getClass()) {
+                enter(keeper.outer);
+                return;
+            }
+        }
+    }
+
+    private void enter(@Nullable Keeper next) {
+        boolean wasKeeping = OF_THREAD.get() != null;
+        if (next == null) {
+            OF_THREAD.remove();
+        } else {
+            OF_THREAD.set(next);
+        }
+        keepers.addAndGet((next == null ? 0 : 1) - (wasKeeping ? 1 : 0));
+    }
+
+    /** ArC calls no interceptor if an injection fails. Only the stack shows that such a creation has ended. */
+    private @Nullable Keeper current() {
+        Keeper keeper = OF_THREAD.get();
+        while (keeper != null && keeper.creator != null && !isOnStack(keeper.creator)) {
+            keeper = keeper.outer;
+        }
+        enter(keeper);
+        return keeper;
+    }
+
+    private static boolean isOnStack(Class<?> type) {
+        return stack().walk(frames -> frames.anyMatch(it -> it.getDeclaringClass() == type));
+    }
+
+    /** Whether this thread creates a live bean, and no code whose result lasts has begun since. */
+    boolean isInLiveCreation() {
+        return context.creation() != null && place() == null;
+    }
+
+    /** False if no thread runs such code. */
+    boolean isRunning() {
+        return keepers.get() > 0;
+    }
+
+    boolean isOnThisThread() {
+        return isRunning() && place() != null;
+    }
+
+    /** This thread is about to call the instance of {@code used}. */
+    void called(BeanCreation used) {
+        String place = used.canBeKept() ? place() : null;
+        if (place == null) {
+            return;
+        }
+        Call call = new Call(place, used.bean, used.prefixes.isEmpty() ? "" : prefixOfCalledMethod(used.prefixes));
+        ReloadEnvironment environment = calls.add(call) ? begunWith : null;
+        if (environment != null) {
+            add(call, used, false, environment);
+            // The names are held now, and a round may have replaced that instance meanwhile.
+            context.updateSoon();
+        }
+    }
+
+    private @Nullable String place() {
+        BeanCreation during = context.creation();
+        Keeper current = current();
+        if (current != null && current.during == during) {
+            return current.place;
+        }
+        return during == null && isOfStart() ? caller() + " during the start" : null;
+    }
+
+    private boolean isOfStart() {
+        Thread thread = starter;
+        return isStarting && (thread == null || thread == Thread.currentThread());
+    }
+
+    /** The innermost method of the application. If only libraries are at work, the method that has asked for the value. */
+    private String caller() {
+        // Only the classes of the JDK have a module.
+        return firstCaller(type -> applicationPackages.contains(type.getPackageName()))
+                .or(() -> firstCaller(type -> !type.getModule().isNamed())).orElse("a call");
+    }
+
+    /** Among the methods between the start of Quarkus and the proxy or configuration that was called. */
+    private static Optional<String> firstCaller(Predicate<Class<?>> which) {
+        return stack().walk(frames -> frames.dropWhile(it -> !givesValues(it))
+                .takeWhile(it -> it.getDeclaringClass() != Application.class)
+                .filter(it -> !givesValues(it) && which.test(it.getDeclaringClass()))
+                .map(it -> it.getClassName() + "#" + it.getMethodName() + "()").findFirst());
+    }
+
+    private static boolean givesValues(StackFrame frame) {
+        return isOfProxy(frame) || Config.class.isAssignableFrom(frame.getDeclaringClass());
+    }
+
+    /** ArC does not pass the called method to the scope. The proxy's frame on the stack shows it. */
+    private static String prefixOfCalledMethod(Map<String, String> prefixes) {
+        return stack().walk(frames -> frames.dropWhile(it -> !isOfProxy(it)).takeWhile(KeptValueTracker::isOfProxy)
+                .flatMap(it -> Stream.ofNullable(prefixes.get(it.getMethodName()))).findFirst().orElse(""));
+    }
+
+    /** A proxy runs the constructor of its bean, and never uses the result. That of a REST client creates its filters. */
+    private static boolean isCreatingProxy() {
+        return stack().walk(frames -> frames.anyMatch(it -> isOfProxy(it) && it.getMethodName().equals("<init>")));
+    }
+
+    private static StackWalker stack() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    }
+
+    private static boolean isOfProxy(StackFrame frame) {
+        return ClientProxy.class.isAssignableFrom(frame.getDeclaringClass());
+    }
+
+    /** @param hadValuesOfStart whether the call went to an earlier instance, which had the values of the start */
+    private void add(Call call, BeanCreation used, boolean hadValuesOfStart, ReloadEnvironment environment) {
+        List<RecordedInputs> inputs = madeFrom(used).flatMap(it -> Stream.ofNullable(it.inputs)).toList();
+        HypotheticalState seen = hadValuesOfStart || used.inputs == null ? environment.held().atStart() : used.inputs.state();
+        String place = BeanCreation.isMapping(call.bean) ? call.place
+                : call.place + ", which has called " + BeanCreation.describe(call.bean);
+        environment.readers().addCall(kept(place, name -> ParsedName.isBelow(call.prefix, name)
+                && inputs.stream()
+                        .anyMatch(it -> it.include(name) || (it.lists(name) && environment.schema().mayBeElement(name))),
+                seen,
+                environment));
+    }
+
+    private static Stream<BeanCreation> madeFrom(BeanCreation creation) {
+        return Stream.concat(Stream.of(creation), creation.dependencies()
+                .filter(BeanCreation::canBeKept).flatMap(KeptValueTracker::madeFrom));
+    }
+
+    private KeptValues kept(String place, Predicate<String> names, HypotheticalState seen, ReloadEnvironment environment) {
+        StateWithTrial now = environment.state().get();
+        // Other beans must not keep a tried value.
+        return new KeptValues(place, names, seen, now.hasTrial() ? now.committed().after(List.of()) : seen, isOfStart());
+    }
+}

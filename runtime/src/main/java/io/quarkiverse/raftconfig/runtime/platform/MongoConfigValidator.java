@@ -1,0 +1,18 @@
+package io.quarkiverse.raftconfig.runtime.platform;
+
+import java.util.List;
+
+import com.mongodb.ConnectionString;
+
+import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
+
+/** Gives connection strings to the parser of MongoDB, except those for which it would ask DNS. */
+public class MongoConfigValidator implements ExtensionConfigValidator {
+
+    @Override
+    public List<ValueRule> values() {
+        return List.of(new ValueRule("quarkus\\.mongodb\\.(.+\\.)?connection-string",
+                "a connection string of MongoDB, such as mongodb://db:27017",
+                text -> text.startsWith("mongodb+srv://") || !new ConnectionString(text).getHosts().isEmpty()));
+    }
+}

@@ -1,0 +1,29 @@
+package io.quarkiverse.raftconfig.runtime.platform;
+
+import java.util.Map;
+import java.util.function.Supplier;
+
+import jakarta.inject.Named;
+
+import org.eclipse.microprofile.config.ConfigProvider;
+
+import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
+import io.quarkus.credentials.CredentialsProvider;
+import io.smallrye.config.SecretKeys;
+import io.smallrye.config.SmallRyeConfig;
+
+/** Gives a pool the present user and password. Agroal and the reactive SQL clients ask for each new connection. */
+@Named(RaftConfigSource.NAME)
+public class StoredCredentialsProvider implements CredentialsProvider {
+
+    /** Both are of one revision, because users take turns in a rotation. */
+    @Override
+    public Map<String, String> getCredentials(String name) {
+        SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
+        Supplier<Map<String, String>> both = () -> SecretKeys
+                .doUnlocked(() -> Map.of(USER_PROPERTY_NAME, config.getValue(name + ".user", String.class),
+                        PASSWORD_PROPERTY_NAME, config.getValue(name + ".password", String.class)));
+        return config.getConfigSource(RaftConfigSource.NAME).map(it -> ((RaftConfigSource) it).only(any -> true, both))
+                .orElseGet(both);
+    }
+}

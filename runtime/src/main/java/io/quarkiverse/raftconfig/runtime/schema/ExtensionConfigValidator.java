@@ -1,0 +1,58 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * What another extension does with the configuration at its start, besides building its mappings. An implementation calls the
+ * code of that extension, so that {@link NextStart} gets its real verdict. Beans of this type are found at the first write.
+ */
+public interface ExtensionConfigValidator {
+
+    /** The parts of its start that read properties by name. */
+    default List<Step> steps() {
+        return List.of();
+    }
+
+    /** Its rules for the values of its mappings. */
+    default List<MappingRule<?>> rules() {
+        return List.of();
+    }
+
+    /** Its rules for single values, which it parses after its mappings are built. */
+    default List<ValueRule> values() {
+        return List.of();
+    }
+
+    /**
+     * @param names a regular expression for the names without a profile
+     * @param expected what it accepts, for people
+     * @param accepts gets the value with its passwords replaced, and may throw instead of returning false. It connects nowhere
+     */
+    record ValueRule(Pattern names, String expected, Predicate<String> accepts) {
+
+        public ValueRule(String names, String expected, Predicate<String> accepts) {
+            this(Pattern.compile(names), expected, accepts);
+        }
+    }
+
+    /**
+     * @param owner what reads the properties, for people
+     * @param expected what it accepts, for people
+     * @param work reads the application's configuration, and throws if the start would fail. It changes nothing, and can run
+     *        on any thread. Which names it reads is recorded
+     * @param classNames true for the properties whose values {@code work} would load as classes. It does not get stored values
+     *        of these: a write of a property must not be able to run code
+     */
+    record Step(String owner, String expected, Runnable work, Predicate<String> classNames) {
+    }
+
+    /**
+     * @param expected what it accepts, for people
+     * @param check throws if the start would fail with this instance of the mapping
+     */
+    record MappingRule<T>(Class<T> mapping, String expected, Consumer<T> check) {
+    }
+}

@@ -1,0 +1,186 @@
+package io.quarkiverse.raftconfig.runtime.uses;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.NameSimilarity;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.Dependents;
+import io.quarkiverse.raftconfig.runtime.schema.References;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
+
+/**
+ * Whether and when the application on this node uses a property, by its {@link PropertyReaderFinder}. A read that has not
+ * happened yet can't
+ * be seen, so a name can change from unused to restart, and then to live. Thread-safe.
+ */
+public final class PropertyUsageAnalyzer {
+    private final Schema schema;
+    private final ConfigReadTracker tracker;
+    private final Dependents dependents;
+    private final PropertyReaderFinder readers;
+    private final NameRules names;
+    private final List<String> profiles;
+
+    /** Without declared names, and without those of Quarkus. */
+    private volatile List<String> readAtStart = List.of();
+
+    /** @param profiles that are active */
+    public PropertyUsageAnalyzer(Schema schema, ConfigReadTracker tracker, Dependents dependents, PropertyReaderFinder readers,
+            NameRules names,
+            List<String> profiles) {
+        this.schema = schema;
+        this.tracker = tracker;
+        this.dependents = dependents;
+        this.readers = readers;
+        this.names = names;
+        this.profiles = List.copyOf(profiles);
+        dependents.onFound(this::restrictInputs);
+    }
+
+    /** From now on reads are counted, and {@code background} records what new ones depend on. */
+    public void startHasEnded(Executor background) {
+        AtomicBoolean isDue = new AtomicBoolean();
+        Runnable soon = () -> {
+            if (isDue.compareAndSet(false, true)) {
+                background.execute(() -> {
+                    isDue.set(false);
+                    dependents.refresh();
+                });
+            }
+        };
+        dependents.startHasEnded();
+        readAtStart = tracker.names().stream().filter(it -> !it.startsWith("quarkus.") && !it.startsWith("smallrye."))
+                .filter(it -> schema.declarationsOf(it).isEmpty()).toList();
+        tracker.startHasEnded(soon);
+        soon.run();
+    }
+
+    /**
+     * The {@code effect} of a write of {@code name}, whatever its profile. With {@code live=safe} it is a restart if any
+     * {@link PropertyReader} keeps its value, which <em>holds</em> the name. Otherwise it is the earliest effect among the
+     * readers. May
+     * block.
+     */
+    public Effect effect(String name) {
+        dependents.refresh();
+        List<PropertyReader> found = readersOf(name);
+        // Code that asks for new values still gets them, but the change is complete only after a restart.
+        return isHeld(found) ? Effect.RESTART : orRestartIfUnknown(earliest(found, false));
+    }
+
+    /** When {@code place} sees a new value. For a held name that is a restart, even if the place asks for it. May block. */
+    Effect effect(Declaration place) {
+        dependents.refresh();
+        boolean isHeld = readers.holdsNames() && isHeld(readersOf(place.name()));
+        return isHeld && place.live() ? Effect.RESTART : earliest(readers.classify(place, place.name()).toList(), isHeld);
+    }
+
+    private List<PropertyReader> readersOf(String name) {
+        return readers.of(ParsedName.of(name).withoutProfile());
+    }
+
+    private boolean isHeld(List<PropertyReader> found) {
+        return readers.holdsNames() && found.stream().anyMatch(PropertyReader::keepsValue);
+    }
+
+    private boolean isHeldEverywhere(List<PropertyReader> found) {
+        return readers.holdsNames() && found.stream().anyMatch(PropertyReader::keepsValueEverywhere);
+    }
+
+    private static Effect earliest(List<PropertyReader> found, boolean isHeld) {
+        return found.stream().map(it -> it.effect(isHeld)).min(Comparator.naturalOrder()).orElse(Effect.UNUSED);
+    }
+
+    /** When the first reader on any instance of this build sees a new value. */
+    private Effect earliestOnAnyInstance(String name) {
+        List<PropertyReader> found = readersOf(name);
+        return earliest(found, isHeldEverywhere(found));
+    }
+
+    /** If the application has read more names than are recorded, it may have read any name. */
+    private Effect orRestartIfUnknown(Effect effect) {
+        return effect == Effect.UNUSED && tracker.haveOverflowed() ? Effect.RESTART : effect;
+    }
+
+    /** Whether the application may use {@code name}. Never blocks, so it may miss the very latest reads. */
+    public boolean mayUse(String name) {
+        return orRestartIfUnknown(earliestOnAnyInstance(name)) != Effect.UNUSED || !ignoredBy(name).isEmpty();
+    }
+
+    /** Whether {@code name} only counts as used because the application has read more names than are recorded. May block. */
+    public boolean isUseUnknown(String name) {
+        dependents.refresh();
+        return tracker.haveOverflowed() && earliestOnAnyInstance(name) == Effect.UNUSED;
+    }
+
+    /** The places that never get a stored value of {@code name}, because they are created before the node starts. */
+    public SortedSet<String> ignoredBy(String name) {
+        SortedSet<String> places = new TreeSet<>();
+        for (PropertyReader reader : readers.mayBeEarly() ? readersOf(name) : List.<PropertyReader> of()) {
+            if (reader instanceof PropertyReader.Early early) {
+                places.add(early.place());
+            }
+        }
+        return places;
+    }
+
+    /** Whether a trial of {@code name} would show nothing. May block. */
+    public boolean needsRestart(String name) {
+        dependents.refresh();
+        // The application that owns the name may use it at once.
+        return earliestOnAnyInstance(name) != Effect.LIVE && isReadOnlyAtStart(name)
+                && !(isOfInactiveProfile(name) && names.isTriedForApplication(name));
+    }
+
+    /** Only for a name without a live reader. A read alone does not show this, because the code may read the name again. */
+    private boolean isReadOnlyAtStart(String name) {
+        List<Declaration> places = schema.declarationsOf(name);
+        return places.isEmpty() ? schema.effect(name) != Effect.UNUSED
+                : !places.stream().allMatch(it -> it.has(Trait.LOOKED_UP));
+    }
+
+    /** A name to which a restricted property refers needs the same trial, approval or right. */
+    private void restrictInputs(String property, Set<String> inputs) {
+        boolean isLive = earliest(readers.directlyOf(property), isHeldEverywhere(readers.of(property))) == Effect.LIVE;
+        References.restrict(names, property, inputs, isLive || !isReadOnlyAtStart(property));
+    }
+
+    /** As {@link NameRules#canBeStored}. */
+    public boolean canBeStored(String name) {
+        return names.canBeStored(name);
+    }
+
+    /** Whether {@code name} is for a profile that this instance does not have, so that it ignores the value. */
+    public boolean isOfInactiveProfile(String name) {
+        String profile = ParsedName.of(name).profile();
+        return profile != null && !profiles.contains(profile);
+    }
+
+    /**
+     * A name that differs from {@code name} by a typing error, and that the application declares or has read at its start;
+     * null if there is none. Names that it reads later may contain data of its users.
+     */
+    public @Nullable String nearest(String name) {
+        ParsedName parsed = ParsedName.of(name);
+        String plain = parsed.withoutProfile();
+        String nearest = !ignoredBy(name).isEmpty() ? null
+                : NameSimilarity.nearest(plain,
+                        Stream.concat(schema.declarations().stream().map(Declaration::name), readAtStart.stream()),
+                        names::canBeStored);
+        return nearest == null ? null : name.substring(0, name.length() - plain.length()) + nearest;
+    }
+}

@@ -1,0 +1,299 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
+import io.quarkiverse.raftconfig.cluster.ask.model.Description;
+import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
+import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
+import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
+import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
+import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.codec.MalformedException;
+
+/** The bytes between a follower and its source. Other versions read what these tests pin down: add, don't change. */
+class FeedFrameCodecTest {
+    private static final ClusterId CLUSTER = new ClusterId(1, 2);
+    private static final String CLUSTER_HEX = "0000000000000001" + "0000000000000002";
+    private static final ClusterRevision CLUSTER_REVISION = new ClusterRevision(CLUSTER, 7);
+    private static final String PLACE_HEX = CLUSTER_HEX + "0000000000000007";
+    private static final Bytes BYTES = Bytes.wrap(new byte[] { 10, 11 });
+
+    private static Map<FeedFrame, String> golden() {
+        Map<FeedFrame, String> golden = new LinkedHashMap<>();
+        golden.put(new FeedFrame.Follow(-1, null), "00 01 01 00000009 ffffffffffffffff 00");
+        golden.put(new FeedFrame.Follow(5, "a:1"), "00 01 01 00000010 0000000000000005 01 00000003 613a31");
+        golden.put(new FeedFrame.Follow(5, "a:1", true), "00 02 01 00000011 0000000000000005 01 00000003 613a31 01");
+        golden.put(new FeedFrame.Rejected(), "00 01 0e 00000000");
+        golden.put(new FeedFrame.Resume(CLUSTER, null), "00 01 02 00000011 " + CLUSTER_HEX + " 00");
+        golden.put(new FeedFrame.Resume(CLUSTER, new ResumePoint(7, -2, 3)),
+                "00 01 02 00000029 " + CLUSTER_HEX + " 01 0000000000000007 fffffffffffffffe 0000000000000003");
+        golden.put(new FeedFrame.Report(4, 7), "00 01 03 00000010 0000000000000004 0000000000000007");
+        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Write(CLUSTER, BYTES)),
+                "00 01 04 00000027 0000000000000008 0000000000000009 01 " + CLUSTER_HEX + " 00000002 0a0b");
+        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Write(CLUSTER, BYTES, true)),
+                "00 02 04 00000028 0000000000000008 0000000000000009 01 " + CLUSTER_HEX + " 00000002 0a0b 01");
+        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Read(null)),
+                "00 01 04 00000011 0000000000000008 0000000000000009 02");
+        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Read(BYTES)),
+                "00 02 04 00000017 0000000000000008 0000000000000009 02 00000002 0a0b");
+        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Await(7)),
+                "00 01 04 00000019 0000000000000008 0000000000000009 03 0000000000000007");
+        golden.put(new FeedFrame.Alive(CLUSTER, 7, -2, 9, 250, List.of(5L, -1L), List.of(CLUSTER)), "00 01 05 00000058 "
+                + PLACE_HEX
+                + " fffffffffffffffe 0000000000000009 00000000000000fa 00000002 0000000000000005 ffffffffffffffff 00000001 "
+                + CLUSTER_HEX);
+        golden.put(new FeedFrame.Refer(List.of("a:1")), "00 01 06 0000000b 00000001 00000003 613a31");
+        golden.put(new FeedFrame.Part(true, BYTES), "00 01 07 00000007 01 00000002 0a0b");
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Written(CLUSTER_REVISION, BYTES, Verdicts.NOT_ASKED)),
+                "00 01 08 00000027 0000000000000008 01 " + PLACE_HEX + " 00000002 0a0b");
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.ReadAt(CLUSTER_REVISION, Verdicts.NOT_ASKED)),
+                "00 01 08 00000021 0000000000000008 02 " + PLACE_HEX);
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Awaited(3, 2, 1)),
+                "00 01 08 00000021 0000000000000008 03 0000000000000003 0000000000000002 0000000000000001");
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Failed(FeedResponse.FailureCause.REFUSED, "no")),
+                "00 01 08 00000010 0000000000000008 04 05 00000002 6e6f");
+        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Check(new Build("a", "bc"), BYTES, null)),
+                "00 01 04 00000022 0000000000000008 0000000000000009 04 00000001 61 00000002 6263 00000002 0a0b");
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(new FeedResponse.Problem("a", "no")))),
+                "00 01 08 00000018 0000000000000008 05 00000001 00000001 61 00000002 6e6f");
+        golden.put(
+                new FeedFrame.Answer(8,
+                        new FeedResponse.ReadAt(CLUSTER_REVISION, Verdicts.NOT_ASKED.alsoUnchecked(List.of("a")))),
+                "00 02 08 0000002a 0000000000000008 02 " + PLACE_HEX + " 00000001 00000001 61");
+        golden.put(
+                new FeedFrame.Answer(8,
+                        new FeedResponse.Written(CLUSTER_REVISION, BYTES, Verdicts.NOT_ASKED.alsoUnchecked(List.of("a")))),
+                "00 02 08 00000030 0000000000000008 01 " + PLACE_HEX + " 00000002 0a0b 00000001 00000001 61");
+        golden.put(new FeedFrame.Pending(Outdated.of(List.of("a"))),
+                "00 01 0c 00000019 0000000000000001 00000001 00000001 61 0000000000000001");
+        golden.put(new FeedFrame.Builds(List.of(new Build("a", "bc"))), "00 01 09 0000000f 00000001 00000001 61 00000002 6263");
+        golden.put(new FeedFrame.Try(8, FeedFrame.Step.ONE, 7, List.of("x"), List.of(new Build("a", "bc")), BYTES, null),
+                "00 01 0a 00000030 0000000000000008 01 0000000000000007 00000001 00000001 78 "
+                        + "00000001 00000001 61 00000002 6263 01 00000002 0a0b");
+        golden.put(new FeedFrame.Try(8, FeedFrame.Step.OVER, 0, List.of(), List.of(), null, null),
+                "00 01 0a 0000001a 0000000000000008 04 0000000000000000 00000000 00000000 00");
+        golden.put(new FeedFrame.Tried(8, FeedFrame.Step.ALL, new TrialTally(1, 2, 3, 4, 5, 6, List.of(new Build("a", "bc")),
+                List.of(new TrialTally.InstanceResult("n", "a", TrialTally.Vote.LOST, "x")))),
+                "00 01 0b 0000005c 0000000000000008 03 0000000000000001 0000000000000002 0000000000000003 0000000000000004 "
+                        + "0000000000000005 0000000000000006 00000001 00000001 61 00000002 6263 00000001 00000001 6e 00000001 61 01 00000001 78");
+        // In version 2 also what the trial is about, and what the builds have done with the values.
+        golden.put(new FeedFrame.Try(8, FeedFrame.Step.OVER, 0, List.of(), List.of(), null,
+                new FeedFrame.About(List.of("x"), "ann", "b", 9, 7, "no")),
+                "00 02 0a 00000045 0000000000000008 04 0000000000000000 00000000 00000000 00 "
+                        + "00000001 00000001 78 00000003 616e6e 00000001 62 0000000000000009 0000000000000007 00000002 6e6f");
+        golden.put(
+                new FeedFrame.Tried(8, FeedFrame.Step.CALL,
+                        TrialTally.NOBODY.using(new Build("a", "bc"), TrialTally.Use.AT_WORK)),
+                "00 02 0b 00000051 0000000000000008 00 " + "0000000000000000 ".repeat(6) + "00000000 00000000 "
+                        + "00000001 00000001 61 00000002 6263 02");
+        golden.putAll(goldenOfApplications());
+        golden.putAll(goldenOfSingleInstances());
+        return golden;
+    }
+
+    private static Map<FeedFrame, String> goldenOfApplications() {
+        Build build = new Build("a", "bc", List.of("a", "p"));
+        FailedPlace failed = new FailedPlace("b", "no");
+        Usage usage = new Usage(Effect.RESTART, List.of("k"), List.of("i"), "y", new Usage.Shadow("X", "e", 300));
+        Verdict verdict = new Verdict(true,
+                new TreeMap<>(Map.of("x", new Finding(usage, true, null, "u", false, List.of(failed)))));
+        Inquiry inquiry = new Inquiry(Inquiry.Topic.NEW_VALUES, 7, List.of(new Change("x", "1", Expectation.none())),
+                List.of(new Change("y", null, Expectation.none())), new TreeSet<>(List.of("x")), true, 6);
+        Description description = new Description(
+                List.of(new Description.Declared("x", "t", "a", true, Effect.LIVE, "b", false, true, List.of("c"),
+                        List.of("v"))),
+                List.of(new Description.Mapping("p", "m")));
+        Map<FeedFrame, String> golden = new LinkedHashMap<>();
+        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Check(build, BYTES, inquiry)),
+                "00 02 04 0000005a "
+                        + "0000000000000008 0000000000000009 04 00000001 61 00000006 626320612c70 00000002 0a0b "
+                        + "04 0000000000000007 00000001 00000001 78 01 00000001 31 00000001 00000001 79 00 "
+                        + "00000001 00000001 78 01 0000000000000006 ");
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), verdict, description)),
+                "00 02 08 00000094 "
+                        + "0000000000000008 05 00000000 "
+                        + "01 00000001 00000001 78 01 00000001 00000001 6b 00000001 00000001 69 01 00000001 79 "
+                        + "01 00000001 58 00000001 65 0000012c 01 00 01 00000001 75 00 00000001 00000001 62 00000002 6e6f "
+                        + "01 00000001 00000001 78 00000001 74 00000001 61 01 00 00000001 62 00 01 "
+                        + "00000001 00000001 63 00000001 00000001 76 00000001 00000001 70 00000001 6d ");
+        golden.put(
+                new FeedFrame.Answer(8,
+                        new FeedResponse.ReadAt(CLUSTER_REVISION,
+                                new Verdicts(List.of(), List.of("a"), new TreeMap<>(Map.of(build, Verdict.NONE))))),
+                "00 03 08 00000046 "
+                        + "0000000000000008 02 "
+                        + PLACE_HEX
+                        + "00000000 00000001 00000001 61 00000001 00000001 61 00000006 626320612c70 00 00000000 ");
+        golden.put(FeedFrame.Census.of(build, Instances.one("n", 7, List.of("x"), List.of(failed))),
+                "00 01 0d 0000005c "
+                        + "00000001 00000001 61 00000006 626320612c70 0000000000000001 0000000000000007 "
+                        + "0000000000000001 00000001 00000001 78 0000000000000001 00000001 00000001 6e "
+                        + "00000001 00000001 62 00000002 6e6f 0000000000000001 ");
+        golden.put(FeedFrame.Census.of(build,
+                Instances.one("n", 7, List.of("x"), List.of(failed)).with(Map.of(failed, List.of("y")), Map.of("n", "3"))),
+                "00 02 0d 00000082 "
+                        + "00000001 00000001 61 00000006 626320612c70 0000000000000001 0000000000000007 "
+                        + "0000000000000001 00000001 00000001 78 0000000000000001 00000001 00000001 6e "
+                        + "00000001 00000001 62 00000002 6e6f 0000000000000001 "
+                        + "00000001 00000001 62 00000002 6e6f 00000001 00000001 79 00000001 00000001 6e 00000001 33 ");
+        return golden;
+    }
+
+    private static Map<FeedFrame, String> goldenOfSingleInstances() {
+        Build build = new Build("a", "bc");
+        Verdict verdict = new Verdict(true, new TreeMap<>(
+                Map.of("x", new Finding(Usage.UNUSED.withRemaining(List.of("y")), false, null, null, false, List.of()))));
+        Map<FeedFrame, String> golden = new LinkedHashMap<>();
+        golden.put(
+                new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), Verdict.NONE,
+                        new Description(List.of(), List.of(), List.of(new Description.Deployed("x", "1", "s", 250))))),
+                "00 04 08 00000037 0000000000000008 05 00000000 00 00000000 01 00000000 00000000 00000000 "
+                        + "00000001 00000001 78 01 00000001 31 00000001 73 000000fa");
+        golden.put(
+                new FeedFrame.Builds(List.of(build),
+                        new TreeMap<>(Map.of(build, new Caveats(new TreeMap<>(Map.of("x", "b")), new TreeSet<>(List.of(-1)))))),
+                "00 03 09 00000034 00000001 00000001 61 00000002 6263 "
+                        + "00000001 00000001 61 00000002 6263 00000001 00000001 78 00000001 62 00000001 ffffffff");
+        golden.put(
+                new FeedFrame.Answer(8,
+                        new FeedResponse.Awaited(3, 2, 1,
+                                List.of(new StuckPlace("n", "a", new FailedPlace("b", "no"), List.of("x"))))),
+                "00 02 08 00000043 0000000000000008 03 0000000000000003 0000000000000002 0000000000000001 "
+                        + "00000001 00000001 6e 00000001 61 00000001 62 00000002 6e6f 00000001 00000001 78");
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), verdict, null)),
+                "00 03 08 0000003d 0000000000000008 05 00000000 "
+                        + "01 00000001 00000001 78 02 00000000 00000000 00 00 00 00 00 00 00000000 00 "
+                        + "00000001 00000001 78 00000001 00000001 79");
+        golden.put(FeedFrame.Census.of(build, Instances.of(1, 7).withWarnings(List.of("w"))),
+                "00 03 0d 00000044 00000001 00000001 61 00000002 6263 0000000000000001 0000000000000007 "
+                        + "0000000000000000 00000000 00000000 00000000 00000000 00000000 00000001 00000001 77");
+        return golden;
+    }
+
+    @Test
+    void writesAndReadsTheGoldenBytes() {
+        golden().forEach((frame, hex) -> {
+            List<byte[]> packets = FrameFragmenter.of(frame);
+            assertThat(packets).hasSize(1);
+            assertThat(HexFormat.of().formatHex(packets.get(0))).as(frame.toString()).isEqualTo(hex.replace(" ", ""));
+            assertThat(new FrameFragmenter().received(packets.get(0))).isEqualTo(frame);
+        });
+        assertThat(types(golden().keySet().stream())).isEqualTo(
+                Stream.of(FeedFrame.class.getPermittedSubclasses()).map(Class::getSimpleName).collect(Collectors.toSet()));
+    }
+
+    private static Set<String> types(Stream<FeedFrame> frames) {
+        return frames.map(frame -> frame.getClass().getSimpleName()).collect(Collectors.toSet());
+    }
+
+    @Test
+    void aLargeWriteIsSentInPackets() {
+        // given a write of 600 KiB
+        FeedFrame large = new FeedFrame.Ask(1, 2, new FeedRequest.Write(CLUSTER, Bytes.wrap(new byte[600 * 1024])));
+
+        // when it is sent
+        List<byte[]> packets = FrameFragmenter.of(large);
+
+        // then no packet is too large, and the last one completes the frame
+        assertThat(packets).hasSize(3)
+                .allSatisfy(packet -> assertThat(packet).hasSizeLessThanOrEqualTo(FrameFragmenter.BYTES_MAX));
+        FrameFragmenter reader = new FrameFragmenter();
+        assertThat(reader.received(packets.get(0))).isNull();
+        assertThat(reader.received(packets.get(1))).isNull();
+        assertThat(reader.received(packets.get(2))).isEqualTo(large);
+        golden().keySet().forEach(next -> assertThat(reader.received(FrameFragmenter.of(next).get(0))).isEqualTo(next));
+    }
+
+    @Test
+    void anEarlierVersionMayHaveLeftOutBuilds() {
+        for (int count : List.of(30, 31, 32, 1_024)) {
+            // given builds, which this version announces without a loss
+            FeedFrame.Builds builds = new FeedFrame.Builds(
+                    IntStream.range(0, count).mapToObj(i -> new Build("a" + i, "1")).toList());
+            byte[] packet = FrameFragmenter.of(builds).get(0);
+            assertThat(new FrameFragmenter().received(packet)).isEqualTo(builds);
+
+            // when they come in version 1, whose nodes stop at 31 besides their own, then others may be unknown
+            packet[1] = 1;
+            assertThat(new FrameFragmenter().received(packet)).isInstanceOfSatisfying(FeedFrame.Builds.class, read -> {
+                assertThat(read.builds()).containsAll(builds.builds());
+                assertThat(read.builds().contains(Build.UNKNOWN)).as(count + " builds").isEqualTo(count > 30);
+            });
+        }
+    }
+
+    @Test
+    void aFrameOfALaterVersionIsIgnored() {
+        assertThat(new FrameFragmenter().received(HexFormat.of().parseHex("000263" + "00000001" + "07"))).isNull();
+        // A report with one more field.
+        byte[] later = HexFormat.of().parseHex("000203" + "00000011" + "0000000000000004" + "0000000000000007" + "ff");
+        assertThat(new FrameFragmenter().received(later)).isEqualTo(new FeedFrame.Report(4, 7));
+    }
+
+    @Test
+    void anythingElseEndsTheConnection() {
+        // given frames with damaged bytes, or without their end
+        Random random = new Random(1);
+        int rejected = 0;
+        for (String hex : golden().values()) {
+            byte[] sound = HexFormat.of().parseHex(hex.replace(" ", ""));
+            for (int i = 0; i < 500; i++) {
+                byte[] damaged = Arrays.copyOf(sound, i % 2 == 0 ? sound.length : 2 + random.nextInt(sound.length - 2));
+                damaged[1 + random.nextInt(damaged.length - 1)] = (byte) random.nextInt();
+                // when they are read, then no other exception is thrown
+                rejected += isRejected(damaged);
+            }
+        }
+        assertThat(rejected).isGreaterThan(3_000);
+    }
+
+    private static int isRejected(byte[] packet) {
+        try {
+            new FrameFragmenter().received(packet);
+            return 0;
+        } catch (MalformedException e) {
+            return 1;
+        }
+    }
+
+    @Test
+    void aFrameThatNeverEndsIsRejected() {
+        FrameFragmenter reader = new FrameFragmenter();
+        byte[] more = new byte[FrameFragmenter.BYTES_MAX];
+        more[0] = 1;
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> {
+            for (int i = 0; i <= FrameFragmenter.FRAME_BYTES_MAX / FrameFragmenter.BYTES_MAX + 1; i++) {
+                assertThat(reader.received(more)).isNull();
+            }
+        }).withMessage("a frame that is too large");
+        assertThatExceptionOfType(MalformedException.class)
+                .isThrownBy(() -> new FrameFragmenter().received(new byte[FrameFragmenter.BYTES_MAX + 1]));
+    }
+}
