@@ -10,7 +10,8 @@ import java.lang.annotation.Target;
 import jakarta.enterprise.context.NormalScope;
 
 /**
- * Like {@code @ApplicationScoped}, but the bean is recreated when a property that it read during its creation changes.
+ * Like {@code @ApplicationScoped}, but the bean is reloaded (replaced with a new instance) when a property that it read during
+ * its creation changes.
  *
  * <pre>
  * &#64;ConfigScoped

@@ -17,7 +17,7 @@ import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.util.UriNormalizationUtil;
 
-/** Lets an instance with an HTTP server notice during a trial that the application fails requests. */
+/** Adds {@code RequestFailureProbe} to an application with an HTTP server, so that failing requests end a trial. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 final class RequestFailureProbeProcessor {
     private static final String HEALTH = "quarkus.smallrye-health.";

@@ -24,8 +24,8 @@ import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.InjectionPointInfo;
 
 /**
- * The names that the application's own beans of authentication and authorization read, directly or through other beans. With
- * one of them, a writer could become an administrator.
+ * Finds the properties that the application's own authentication and authorization beans read, directly or through other beans.
+ * These need protection: a user who may write one of them could become an administrator.
  */
 record SecurityBeanProperties(IndexView index, Collection<BeanInfo> beans, List<Declaration> declarations) {
 

@@ -102,7 +102,7 @@ public record TimeLimits(int factor) {
         return 6_000 * factor;
     }
 
-    /** For all judges together to take one health sample. */
+    /** For all probes together to take one health sample. */
     public int sampleSeconds() {
         return 3 * factor;
     }

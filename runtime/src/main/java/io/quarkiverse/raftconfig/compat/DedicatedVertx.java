@@ -19,8 +19,9 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
 
 /**
- * A Vert.x with one event loop, and what Vert.x 4 and 5 do differently. Some methods of both look the same, but call internal
- * classes in other packages, or methods with another return type.
+ * A Vert.x instance with one event loop, separate from that of the application. This class hides the differences between
+ * Vert.x 4 and 5: some of their methods look the same, but call internal classes in other packages, or have another return
+ * type.
  */
 public abstract class DedicatedVertx {
     /** Decides when a new connection begins to speak its protocol. */

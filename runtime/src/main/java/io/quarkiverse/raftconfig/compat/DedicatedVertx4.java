@@ -19,7 +19,7 @@ import io.vertx.core.impl.transports.JDKTransport;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.SocketAddress;
 
-/** Vert.x 4.5, of Quarkus 3. */
+/** {@link DedicatedVertx} for Vert.x 4.5, which Quarkus 3 uses. */
 final class DedicatedVertx4 extends DedicatedVertx {
     private final VertxInternal vertx;
     private final ContextInternal context;

@@ -15,7 +15,7 @@ import io.smallrye.config.ConfigMappingLoader;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.vertx.core.VertxOptions;
 
-/** Vert.x 4.5 and SmallRye Config 3. */
+/** {@link QuarkusCompat} for Quarkus 3, which has Vert.x 4.5 and SmallRye Config 3. */
 final class Quarkus3Compat implements QuarkusCompat {
     /** Null from SmallRye Config 3.17 on, which Quarkus 3.40 has: it does not show the ignored names. */
     private static final @Nullable Method IGNORED_PATHS = Stream.of(SmallRyeConfigBuilder.MappingBuilder.class.getMethods())

@@ -9,7 +9,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 
-/** What Quarkus 3 and 4 need different code for. */
+/** The operations that need different code in Quarkus 3 and 4, so that one jar runs on both. */
 public interface QuarkusCompat {
     /** That of the running application. */
     QuarkusCompat CURRENT = current();

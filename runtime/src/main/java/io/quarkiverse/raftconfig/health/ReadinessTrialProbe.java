@@ -16,7 +16,7 @@ import io.quarkus.arc.ManagedContext;
 import io.smallrye.health.SmallRyeHealth;
 import io.smallrye.health.SmallRyeHealthReporter;
 
-/** The readiness of the application during a trial, and its checks of the health group {@code trial}. */
+/** Runs the application's readiness checks, and its checks of the health group {@code trial}, during a trial. */
 @Singleton
 public class ReadinessTrialProbe implements TrialHealthProbe {
     /** The name of the checks of this extension. */

@@ -19,8 +19,8 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Notices during a trial if the application fails more HTTP requests than before. Outside of trials it watches none. Only
- * loaded in an application with an HTTP server.
+ * Reports a problem during a trial if the application fails more HTTP requests than before. Outside of trials it watches no
+ * requests. Only loaded in an application with an HTTP server.
  */
 @Singleton
 public class RequestFailureProbe implements TrialHealthProbe {

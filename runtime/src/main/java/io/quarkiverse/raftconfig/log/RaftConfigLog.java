@@ -573,7 +573,7 @@ public interface RaftConfigLog extends BasicLogger {
     @LogMessage(level = Logger.Level.INFO)
     @Message(id = 5322, value = "Node %s now uses new values of %s, which are not stored yet: %s tries them through node %s, for up to %d "
             + "seconds. If requests fail from now on, these values may be the cause.")
-    void triesValues(String nodeId, String names, String by, String conductor, long seconds);
+    void triesValues(String nodeId, String names, String by, String coordinator, long seconds);
 
     @LogMessage(level = Logger.Level.INFO)
     @Message(id = 5323, value = "The trial of %s by %s has succeeded. The new values are stored, in revision %d.")
@@ -585,9 +585,9 @@ public interface RaftConfigLog extends BasicLogger {
     void trialFailed(String names, String by, String reason);
 
     @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 5325, value = "Node %s uses the stored values of %s again, because it no longer hears from node %s, which conducts the "
+    @Message(id = 5325, value = "Node %s uses the stored values of %s again, because it no longer hears from node %s, which coordinates the "
             + "trial of %s.")
-    void trialLost(String nodeId, String names, String conductor, String by);
+    void trialLost(String nodeId, String names, String coordinator, String by);
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5331, value = "Node %s stores secrets in CLEAR TEXT, though quarkus.raft-config.secrets.key is set: %s. "

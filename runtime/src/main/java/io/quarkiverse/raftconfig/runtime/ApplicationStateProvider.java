@@ -22,7 +22,10 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
 
-/** What the application on this node sees: the applied state in clear text, and the values that it tries. Thread-safe. */
+/**
+ * Provides the current {@link StateWithTrial} of this node, and notifies listeners when a write or a trial changes it.
+ * Thread-safe.
+ */
 final class ApplicationStateProvider {
     private final Node node;
     private final SecretEncryption encryption;

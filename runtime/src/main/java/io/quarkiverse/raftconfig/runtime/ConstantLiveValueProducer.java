@@ -7,7 +7,10 @@ import jakarta.inject.Singleton;
 
 import io.quarkiverse.raftconfig.LiveValue;
 
-/** Live values for an application that was built with {@code quarkus.raft-config.enabled=false}. They never change. */
+/**
+ * Produces the {@code LiveValue} beans of an application that was built with {@code quarkus.raft-config.enabled=false}. Their
+ * values never change.
+ */
 @Singleton
 public class ConstantLiveValueProducer {
     /** For every type: the build has checked the injection point. */

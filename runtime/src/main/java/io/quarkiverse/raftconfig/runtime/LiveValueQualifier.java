@@ -9,8 +9,9 @@ import jakarta.inject.Qualifier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * The property or mapping of an injected {@code LiveValue}. The build replaces {@code @ConfigProperty} at the injection point
- * with this: otherwise Quarkus would create its own bean for the type, and require a converter.
+ * The CDI qualifier that names the property or mapping of an injected {@code LiveValue}. The build replaces
+ * {@code @ConfigProperty} at the injection point with it: otherwise Quarkus would create its own bean for the type, and require
+ * a converter.
  */
 @Qualifier
 @Retention(RetentionPolicy.RUNTIME)

@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.StartupEvent;
 
-/** Lets this node make planned changes while it leads, from the start of the application to the beginning of its stop. */
+/** Starts and stops the execution of planned changes with the application. Only the leader executes them. */
 @Singleton
 public class PlannedChangeLifecycle {
     private final Instance<ConfigClient> client;

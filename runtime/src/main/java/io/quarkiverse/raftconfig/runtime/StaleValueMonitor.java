@@ -30,8 +30,9 @@ import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InjectableContext;
 
 /**
- * Calls {@link StaleValueFinder} when beans are created. On a follower it also reports old values and failed beans to the
- * members, which can't ask each of thousands of followers.
+ * Keeps {@link StaleValueFinder} informed when beans are created. On a follower it also reports outdated values and failed
+ * beans
+ * to the members, which can't ask each of thousands of followers.
  */
 final class StaleValueMonitor {
 

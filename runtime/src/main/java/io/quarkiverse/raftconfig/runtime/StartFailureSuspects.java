@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 
 /**
- * Which replicated properties may have prevented a start of the application, for the log: names only, no values.
+ * Lists the replicated properties that may have made the application's start fail, for the log. It has names only, no values.
  *
  * @param valuesBefore the value of {@code startup.values} that starts the application without these changes
  * @param changes a sentence about each property, who has changed it, and when

@@ -7,7 +7,7 @@
  * <li>{@code schema} has what the application declares, and checks values against it;
  * <li>{@code answer} answers what other nodes ask the application;
  * <li>{@code uses} knows who uses a name, and so the {@code effect} of a write;
- * <li>{@code live} creates beans anew after a change;
+ * <li>{@code live} reloads beans after a change;
  * <li>{@code platform} gives new values to other extensions, and is the only package that knows their insides.
  * </ul>
  * This package puts the parts together, and its subpackages don't use it. Other modules find the node through

@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 
 /**
- * The content of a valid data directory.
+ * What the tool has found in a valid data directory, and prints for the operator.
  *
  * @param committedRevision the revision at the stored commit index
  * @param state with all entries applied, also those after that commit index

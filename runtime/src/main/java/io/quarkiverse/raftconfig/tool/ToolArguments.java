@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 
 /**
- * The parsed command line.
+ * The parsed command line of {@link RaftConfigTool}.
  *
  * @param nodeId the node that the directory should belong to; null for {@code verify}
  * @param address the new address of the node; null to keep the old one

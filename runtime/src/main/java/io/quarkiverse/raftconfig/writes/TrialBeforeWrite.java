@@ -132,7 +132,7 @@ public final class TrialBeforeWrite {
             throw new Refused(List.of(new Violation("trial",
                     "is only possible on a member, and this node follows the members. Send the write to one of them")));
         }
-        CoordinatedTrial trial = member.conduct(values);
+        CoordinatedTrial trial = member.startTrial(values);
         coordinated = trial;
         if (isTakenBack) {
             trial.takeBack();

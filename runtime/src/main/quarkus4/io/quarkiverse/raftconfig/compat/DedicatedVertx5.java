@@ -19,7 +19,7 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.TcpConfig;
 
-/** Vert.x 5.2, of Quarkus 4. */
+/** {@link DedicatedVertx} for Vert.x 5.2, which Quarkus 4 uses. */
 final class DedicatedVertx5 extends DedicatedVertx {
     private final VertxInternal vertx;
     private final ContextInternal context;

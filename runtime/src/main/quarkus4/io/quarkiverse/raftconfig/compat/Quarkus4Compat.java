@@ -13,7 +13,7 @@ import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.vertx.core.VertxOptions;
 
-/** Vert.x 5 and SmallRye Config 4. */
+/** {@link QuarkusCompat} for Quarkus 4, which has Vert.x 5 and SmallRye Config 4. */
 public final class Quarkus4Compat implements QuarkusCompat {
     @Override
     public DedicatedVertx startVertx(VertxOptions options, NamedThreadFactory threads) {

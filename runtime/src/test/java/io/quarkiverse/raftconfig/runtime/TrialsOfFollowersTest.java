@@ -71,7 +71,7 @@ class TrialsOfFollowersTest {
 
     @Test
     void oneInstanceOfEachApplicationTriesAValueFirst() throws Exception {
-        CoordinatedTrial coordinated = conduct(10_000);
+        CoordinatedTrial coordinated = startTrial(10_000);
         await().atMost(ONE_MINUTE).until(() -> users().size() == 2);
         assertThat(users()).contains("shop").contains("orders");
 
@@ -86,7 +86,7 @@ class TrialsOfFollowersTest {
     @Test
     void anInstanceThatDisappearsEndsTheTrialForAll() throws Exception {
         // The first step lasts until the instance has disappeared.
-        CoordinatedTrial coordinated = conduct(600_000);
+        CoordinatedTrial coordinated = startTrial(600_000);
         await().atMost(ONE_MINUTE).until(() -> users().size() == 2);
         App lost = apps.stream().filter(it -> it.tries && it.name.equals("orders")).findFirst().orElseThrow();
         nodes.remove(lost.node);
@@ -104,7 +104,7 @@ class TrialsOfFollowersTest {
     void anApplicationThatIsLeftOutCanNotPreventAWrite() throws Exception {
         // given orders that have a problem, and a trial without them
         isBad = true;
-        CoordinatedTrial coordinated = conduct(5_000, "orders");
+        CoordinatedTrial coordinated = startTrial(5_000, "orders");
 
         // then only the shop tries the value, and agrees
         assertThat(verdict(coordinated).reason()).isEqualTo(Reason.AGREED);
@@ -121,12 +121,12 @@ class TrialsOfFollowersTest {
         return coordinated.verdict().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
-    private CoordinatedTrial conduct(long millis, String... leftOut) {
+    private CoordinatedTrial startTrial(long millis, String... leftOut) {
         MemberNode cluster = (MemberNode) member.node();
         Transaction values = new Transaction("", null, null,
                 List.of(new Transaction.Change("greeting", "new", Expectation.none())));
         return cluster
-                .conduct(new CoordinatedTrial.Values(new FeedFrame.About(List.of("greeting"), "ann", "a", millis, 0, ""), 0,
+                .startTrial(new CoordinatedTrial.Values(new FeedFrame.About(List.of("greeting"), "ann", "a", millis, 0, ""), 0,
                         Bytes.wrap(CommandCodec.encode(values)), List.of(leftOut), false,
                         () -> false, progress -> {
                         }));

@@ -47,7 +47,7 @@ class TrialsOfNodesTest {
             await().atMost(ONE_MINUTE).until(() -> nodes.status("a").peers().size() == 2 && nodes.status("a").leader() != null);
 
             // when the value is tried, and nobody objects
-            CoordinatedTrial coordinated = conduct((RaftNode) nodes.raft("a"));
+            CoordinatedTrial coordinated = startTrial((RaftNode) nodes.raft("a"));
             Verdict verdict = coordinated.verdict().toCompletableFuture().get(60, TimeUnit.SECONDS);
 
             // then all use it, and nobody after the end
@@ -58,10 +58,10 @@ class TrialsOfNodesTest {
         }
     }
 
-    private static CoordinatedTrial conduct(RaftNode node) {
+    private static CoordinatedTrial startTrial(RaftNode node) {
         Transaction values = new Transaction("", null, null,
                 List.of(new Transaction.Change("greeting", "new", Expectation.none())));
-        return node.conduct(new CoordinatedTrial.Values(
+        return node.startTrial(new CoordinatedTrial.Values(
                 new FeedFrame.About(List.of("greeting"), "ann", "a", TRIAL_MILLIS, 0, ""),
                 node.state().revision(), Bytes.wrap(CommandCodec.encode(values)), List.of(), false, () -> false, progress -> {
                 }));

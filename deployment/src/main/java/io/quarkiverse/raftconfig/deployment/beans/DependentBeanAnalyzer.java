@@ -24,8 +24,8 @@ import io.quarkus.arc.processor.InjectionPointInfo;
 import io.smallrye.config.ConfigMapping;
 
 /**
- * What ArC creates for an instance of a bean, and destroys with it: its {@code @Dependent} beans, interceptors and decorators.
- * A bean can be created anew only if all of that is known to be harmless.
+ * Checks the objects that ArC creates and destroys together with a bean: its {@code @Dependent} beans, interceptors and
+ * decorators. A reload replaces them too, so the bean is reloadable only if all of them are known to be safe.
  */
 final class DependentBeanAnalyzer {
     private static final DotName INSTANCE_HANDLE = DotName.createSimple("io.quarkus.arc.InstanceHandle");

@@ -82,7 +82,7 @@ public final class HeldNamesProcessor {
         }
     }
 
-    /** A bean that stays may be created at any time. So what it copies from a mapping is held from the start. */
+    /** A non-reloadable bean may be created at any time. So what it reads from a mapping is held from the start. */
     @BuildStep
     @Record(ExecutionTime.STATIC_INIT)
     @Consume(BeanContainerBuildItem.class)

@@ -4,7 +4,10 @@ import java.util.regex.Pattern;
 
 import org.jboss.jandex.DotName;
 
-/** What is known about the JDK and common libraries. Whatever is not listed here makes a bean stay. */
+/**
+ * The types and methods of the JDK and of common libraries that the analysis of beans knows. Anything that is not listed here
+ * makes a bean non-reloadable.
+ */
 enum KnownSafeTypes {
     /** Types without state and identity. */
     VALUE("java.lang.(String|Boolean|Byte|Character|Short|Integer|Long|Float|Double|Class|Enum)",

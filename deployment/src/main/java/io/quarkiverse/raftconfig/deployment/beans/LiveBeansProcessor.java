@@ -123,7 +123,7 @@ public final class LiveBeansProcessor {
         return LiveInjectionPoints.isScoped(bean) && !LiveInjectionPoints.isAnnotated(bean, index);
     }
 
-    /** @param reasons of the beans that have got the scope, and stay all the same */
+    /** @param reasons of the beans that have got the scope, but are non-reloadable */
     private static void logNonReloadableBeans(List<BeanInfo> beans, Map<BeanInfo, String> reasons,
             ReloadableClassCheck classCheck,
             LiveInjectionPoints points) {
@@ -152,7 +152,7 @@ public final class LiveBeansProcessor {
                                 "it has its scope from a stereotype, a superclass or another extension"));
             } else if (isKept && BuiltinScope.DEPENDENT.is(bean.getScope())) {
                 lines.add(type.name() + ": " + (producing.contains(bean) ? ReloadableClassCheck.PRODUCES
-                        : "it is @Dependent, and a bean that stays injects it"));
+                        : "it is @Dependent, and a non-reloadable bean injects it"));
             }
         }
         if (!lines.isEmpty()) {

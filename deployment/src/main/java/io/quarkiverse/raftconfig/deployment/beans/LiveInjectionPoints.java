@@ -23,7 +23,10 @@ import io.quarkus.arc.processor.InjectionPointInfo;
 import io.quarkus.arc.processor.StereotypeInfo;
 import io.smallrye.config.ConfigMapping;
 
-/** Which injection points get new values because their bean is {@link ConfigScoped}, or because all mappings are live. */
+/**
+ * Decides which injection points get new values, because their bean is {@link ConfigScoped} or because all mappings are live.
+ * The schema records this, so that a write can report whether it needs a restart.
+ */
 public final class LiveInjectionPoints {
     private final Set<InjectionPointInfo> createdAnew;
     private final Set<InjectionPointInfo> kept;
@@ -66,7 +69,7 @@ public final class LiveInjectionPoints {
         return askedFor.contains(point);
     }
 
-    /** Whether a producer or a cache may have copied the value of {@code point}, though nothing notes that when it runs. */
+    /** Whether a producer or a cache may have kept the value of {@code point}, though nothing notes that when it runs. */
     public boolean isUnwatched(InjectionPointInfo point) {
         return unwatched.contains(point);
     }

@@ -20,7 +20,10 @@ import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.BuiltinScope;
 import io.quarkus.deployment.builditem.ConfigClassBuildItem;
 
-/** Finds the methods of mappings that are called by code whose results last until a restart. */
+/**
+ * Finds the mapping methods that are called by code which keeps values until a restart, such as a producer. With
+ * {@code live=safe}, the properties behind these methods are held from the start.
+ */
 record MappingCallFinder(IndexView index, Collection<BeanInfo> beans, NonReloadableBeansBuildItem nonReloadable,
         List<ConfigClassBuildItem> mappings) {
 
@@ -42,7 +45,7 @@ record MappingCallFinder(IndexView index, Collection<BeanInfo> beans, NonReloada
         return found;
     }
 
-    /** The creations of beans that stay, their producers, and the methods with cached results. */
+    /** The creations of non-reloadable beans, their producers, and the methods with cached results. */
     private Map<String, List<MethodInfo>> lastingCode(ConfigCallFinder calls) {
         Map<String, List<MethodInfo>> code = new HashMap<>();
         BiConsumer<String, MethodInfo> add = (place, method) -> code.computeIfAbsent(place, it -> new ArrayList<>())

@@ -5,7 +5,7 @@ import java.util.Set;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.builder.item.SimpleBuildItem;
 
-/** The beans for which the scope alone does not say whether they are live. */
+/** Lists the beans that have a live scope but keep old values: they are never reloaded, or their results are cached. */
 public final class NonReloadableBeansBuildItem extends SimpleBuildItem {
     private final Set<BeanInfo> staying;
     private final Set<BeanInfo> withKeptResults;

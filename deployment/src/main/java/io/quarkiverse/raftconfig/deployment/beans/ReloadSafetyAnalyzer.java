@@ -38,13 +38,14 @@ import io.quarkiverse.raftconfig.deployment.beans.ValueOrigins.Step;
 import io.smallrye.config.ConfigMapping;
 
 /**
- * Reads the class files of one bean, and allows only code for which a second instance is as good as the first:
+ * Analyzes the bytecode of one bean, to decide whether it is safe to reload. It allows only code for which a second instance is
+ * as good as the first:
  * <ul>
  * <li>Fields are assigned only during the creation, and get an immutable value or something that was injected.
  * <li>The instance is passed only to code that does not keep it. So nobody can call it after it was replaced.
  * <li>The creation only computes values, so it can be repeated.
  * </ul>
- * An object answers one question. Each answer is the reason why the bean must stay, or null.
+ * Use a new analyzer for each check. A check returns the reason why the bean is non-reloadable, or null.
  */
 final class ReloadSafetyAnalyzer {
     private final ClassLoader loader;

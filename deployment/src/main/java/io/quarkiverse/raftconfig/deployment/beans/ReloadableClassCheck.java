@@ -28,8 +28,9 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMapping;
 
 /**
- * Decides by a class alone whether its bean can be created anew without harm. If in doubt, the bean keeps its scope.
- * {@link ReloadSafetyAnalyzer} reads its methods, and {@link DependentBeanAnalyzer} later judges what ArC creates with it.
+ * Decides from its class alone whether a bean is safe to reload, that is, to replace with a new instance. If in doubt, the bean
+ * keeps its scope. {@link ReloadSafetyAnalyzer} reads its methods, and {@link DependentBeanAnalyzer} later checks what ArC
+ * creates with it.
  */
 public final class ReloadableClassCheck {
     static final String PRODUCES = "it produces beans, which would keep their values";
@@ -62,7 +63,7 @@ public final class ReloadableClassCheck {
     /**
      * @param index has the classes of the application
      * @param all finds any class
-     * @param excluded the names of the classes that must stay, with their subtypes
+     * @param excluded the names of the classes that must not be reloaded, with their subtypes
      */
     ReloadableClassCheck(IndexView index, IndexView all, List<String> excluded) {
         this.index = index;

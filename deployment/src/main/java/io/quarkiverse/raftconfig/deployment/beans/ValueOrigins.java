@@ -19,7 +19,10 @@ import org.objectweb.asm.tree.analysis.BasicInterpreter;
 import org.objectweb.asm.tree.analysis.BasicValue;
 import org.objectweb.asm.tree.analysis.Frame;
 
-/** Finds where each object that a method uses comes from. An object with none of these three origins may be a new one. */
+/**
+ * The data flow analysis of {@link ReloadSafetyAnalyzer}: it finds where each object that a method uses comes from. An object
+ * with none of the three origins below may be a new one.
+ */
 final class ValueOrigins extends BasicInterpreter {
     /** The instance of the bean, or a lambda that refers to it. */
     static final BasicValue SELF = new BasicValue(Type.getObjectType("self"));

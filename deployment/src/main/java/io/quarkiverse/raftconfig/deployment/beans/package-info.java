@@ -1,7 +1,7 @@
 /**
  * Decides which beans and mappings are live. Start reading at {@link LiveBeansProcessor}, which asks
  * {@link ReloadableClassCheck} and
- * {@link DependentBeanAnalyzer} whether a bean can be created anew without harm.
+ * {@link DependentBeanAnalyzer} whether a bean is safe to reload.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.deployment.beans;

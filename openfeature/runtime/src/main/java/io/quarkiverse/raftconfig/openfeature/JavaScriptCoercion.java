@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-/** How JavaScript converts and compares values. JsonLogic is defined by it. The names in brackets are those of ECMA-262. */
+/**
+ * Converts and compares values as JavaScript does, because JsonLogic is defined by these rules. The names in brackets are those
+ * of ECMA-262.
+ */
 final class JavaScriptCoercion {
 
     private static final String BLANKS = "[\\t-\\r\\p{Zs}\\u2028\\u2029\\ufeff]*+";

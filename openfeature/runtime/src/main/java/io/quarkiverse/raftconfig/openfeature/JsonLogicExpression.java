@@ -2,7 +2,10 @@ package io.quarkiverse.raftconfig.openfeature;
 
 import org.jspecify.annotations.Nullable;
 
-/** A part of a rule. Its values are those of JSON: null, Boolean, Double, String, List and Map. Thread-safe. */
+/**
+ * A node in the syntax tree of a targeting rule. Its values are those of JSON: null, Boolean, Double, String, List and Map.
+ * Thread-safe.
+ */
 @FunctionalInterface
 interface JsonLogicExpression {
 

@@ -11,7 +11,7 @@ import dev.openfeature.sdk.EvaluationContext;
 import dev.openfeature.sdk.Structure;
 import dev.openfeature.sdk.Value;
 
-/** Targeting by JsonLogic, with the variables that flagd provides. */
+/** The JsonLogic rule that chooses the variant of a flag for a context. It can read the variables that flagd provides. */
 record TargetingRule(JsonLogicExpression root) implements Flag.Targeting {
 
     @Override

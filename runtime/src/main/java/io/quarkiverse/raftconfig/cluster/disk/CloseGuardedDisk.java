@@ -11,9 +11,8 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk that can't change after {@link #close}, which waits for operations on other threads, such as the write of a
- * snapshot. Later operations fail. So another process can use the directory, and shares no file with a thread that has not
- * noticed the end yet.
+ * A disk that rejects all changes after {@link #close}. Closing waits for operations on other threads, such as the write of a
+ * snapshot. So another process can then use the directory, and never shares a file with a thread that is still running.
  * <p>
  * A read-only one discards all changes. A store can be opened on it with all checks of a start, and nothing is repaired,
  * truncated or deleted. A discarded change can't be read again, which opening a store never needs.

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.disk;
 
-/** A follower may be packaged without MapDB. */
+/** Checks whether MapDB is on the class path. A member needs it, but a follower may be packaged without it. */
 public final class MapDbAvailability {
     /** A constant for the build of a native executable, which then leaves out the code that needs MapDB. */
     public static final boolean IS_MISSING = isMissing();

@@ -16,8 +16,8 @@ import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /**
- * The used part of MapDB: numbered records of bytes, and a map from long to long that consists of such records. MapDB does
- * not detect a flipped bit in a record, so each record begins with a checksum.
+ * Wraps the part of MapDB that the store uses: numbered records of bytes, and a map from long to long that consists of such
+ * records. MapDB does not detect a flipped bit in a record, so each record begins with a checksum.
  */
 final class MapDbRecords {
     /** The number of the first record. */

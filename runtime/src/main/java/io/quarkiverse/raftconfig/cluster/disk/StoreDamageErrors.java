@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.cluster.disk;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 
-/** Builds the error for an operator whose data directory is damaged. */
+/** Builds the exceptions that tell an operator which part of the data directory is damaged, and what to do. */
 final class StoreDamageErrors {
     private StoreDamageErrors() {
     }

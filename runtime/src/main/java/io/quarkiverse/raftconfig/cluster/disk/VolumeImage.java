@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 
 /**
- * A file with the whole volume as of one commit. Its epoch names the journal that continues from it.
+ * A checkpoint file with the whole volume as of one commit. Its epoch names the journal that continues from it.
  *
  * @param epoch from 1; the frames of journals {@code epoch} and later come after this image
  * @param sequence of the last commit in the image

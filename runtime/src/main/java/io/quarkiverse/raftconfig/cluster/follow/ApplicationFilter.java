@@ -29,8 +29,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
 /**
- * Stands between a node and one holder of a token for one application. Nothing of another application goes down, and nothing
- * in the name of another one comes up. States need no filter, because the holder gets those of a {@link ScopeProjection}.
+ * Filters the frames of a follower that has a token for one application. The follower receives nothing about other
+ * applications, and can send nothing in their name. States need no filter, because it gets those of a {@link ScopeProjection}.
  * <p>
  * The node to which the holder is connected must do this: a frame that it passes on no longer shows its sender.
  */

@@ -20,8 +20,8 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
 /**
- * What a follower and its source send each other. Members use some of these frames too, to ask each other's applications and
- * followers. {@link FeedFrameCodec} has the bytes.
+ * A message between a follower and its source. Members use some of these frames too, to query each other's applications and
+ * followers. {@link FeedFrameCodec} encodes them.
  */
 public sealed interface FeedFrame {
     /**
@@ -223,7 +223,7 @@ public sealed interface FeedFrame {
      *
      * @param names of the properties
      * @param by who wants to change them
-     * @param through the node that conducts the trial
+     * @param through the node that coordinates the trial
      * @param leftMillis how much longer it takes
      * @param proposal the revision of the proposal that it belongs to; 0 for none
      * @param result why nothing is written, when the trial is {@link Step#OVER}; else empty. Contains no value of a property

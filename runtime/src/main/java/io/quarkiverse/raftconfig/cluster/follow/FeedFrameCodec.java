@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.raft.codec.FieldCodec;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 import io.quarkiverse.raftconfig.raft.codec.Variants;
 
-/** The bytes of a {@link FeedFrame}. A type of a later version is read as null. */
+/** Encodes and decodes a {@link FeedFrame}. A frame type of a later version is decoded as null. */
 public final class FeedFrameCodec {
     /** The version of frames with appended fields. Without a value for them, version 1 is written. */
     private static final int EXTENDED = 2;

@@ -16,7 +16,8 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 
 /**
- * The followers that a node serves, by their connections. Not thread-safe.
+ * The serving side of the feed protocol, as a state machine: it accepts followers, and decides which frame each gets next.
+ * {@link FollowerProtocol} is the other side. Not thread-safe.
  * <p>
  * The host calls {@link #next} for each connection that has room, until it returns null: after each call of another method, and
  * at least twice in {@link FeedTiming#ALIVE_MILLIS}.

@@ -8,7 +8,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
-/** What a follower asks the members; or the other way round, {@link Check}. Each can be asked again. */
+/** A request from a follower to the members, or, for {@link Check}, from a member to a follower. Each is safe to repeat. */
 public sealed interface FeedRequest {
     /**
      * @param cluster of the state in which the write began. Its session belongs to this cluster: a member of another one can't

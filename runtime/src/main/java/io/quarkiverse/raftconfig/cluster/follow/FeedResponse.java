@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
-/** The answer to a {@link FeedRequest}. */
+/** The response to a {@link FeedRequest}. */
 public sealed interface FeedResponse {
 
     /** Where a state must be to show what this reply is about; null if any state will do. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.properties.state.DeltaDecoder;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
-/** What a follower knows of a source, or of a node that it has asked to become one. */
+/** A follower's view of the node from which it gets its state, or of a node that it has asked to become its source. */
 final class FeedSource {
     final long link;
     final long dialledAtMillis;

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
-/** Times that all nodes of a tree share, in milliseconds. */
+/** The intervals and timeouts of the feed protocol, in milliseconds. All nodes of a tree must agree on them. */
 public final class FeedTiming {
     /** How often a member confirms its state, and a node reports its followers. */
     public static final long ALIVE_MILLIS = 1_000;

@@ -15,8 +15,8 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
 /**
- * What one follower gets next. Only answers and questions are queued: steps are made from the present state when the connection
- * has room. So a follower that is slow or far behind needs no memory, and skips what it has missed.
+ * Produces the frames for one connected follower. Only requests and responses are queued: deltas are computed from the current
+ * state when the connection has room. So a follower that is slow or far behind needs no memory, and skips what it has missed.
  * <p>
  * The holder of a token for one application gets the states of its projection. A revision that has nothing for it sends no
  * frame. It learns the number with the next sign of life, or as soon as another frame names that revision.

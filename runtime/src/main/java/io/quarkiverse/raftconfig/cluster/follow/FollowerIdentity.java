@@ -3,7 +3,8 @@ package io.quarkiverse.raftconfig.cluster.follow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a follower has shown in its handshake.
+ * The credentials that a follower has presented in its handshake. They decide what it receives, and whether it may serve
+ * others.
  *
  * @param tokenKey as in {@code StoredToken}; null unless the kind is {@link Kind#APPLICATION_TOKEN}
  */

@@ -21,7 +21,8 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
 /**
- * A node that follows a cluster without being a member. Not thread-safe: the host calls {@link #step} from one thread.
+ * The follower's side of the feed protocol, as a state machine: it chooses a source, applies its deltas, and sends requests to
+ * it. {@link FeedProtocol} is the other side. Not thread-safe: the host calls {@link #step} from one thread.
  *
  * <pre>
  *            dial                    Alive

@@ -11,8 +11,8 @@ import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /**
- * Cuts the frames of one connection into packets, and puts them together again. Only large writes and their answers need more
- * than one.
+ * Splits the frames of one connection into packets, and reassembles them. Only large writes and their responses need more than
+ * one packet.
  */
 public final class FrameFragmenter {
     public static final int BYTES_MAX = 256 * 1024;

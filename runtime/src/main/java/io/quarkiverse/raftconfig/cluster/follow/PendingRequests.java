@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The questions that a node has sent up, of its own application and of its followers. Each source gets all that are open: a
- * question can be asked twice.
+ * The unanswered requests that a node has sent to its source, for its own application and for its followers. A new source gets
+ * all of them again, because each is safe to repeat.
  */
 final class PendingRequests {
     /** The most that are open at once. */

@@ -12,7 +12,10 @@ import io.quarkiverse.raftconfig.properties.state.ScopeProjection;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 
-/** One {@link ScopeProjection} for each scope whose holders follow this node. Not thread-safe. */
+/**
+ * Keeps one {@link ScopeProjection} for each token scope that is in use on this node, so that followers with the same scope
+ * share it. Not thread-safe.
+ */
 final class ProjectionCache {
 
     final @Nullable TokenAuthority authority;

@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
 /**
- * The recipient of the answer to a question.
+ * Identifies who is waiting for the response to a {@link FeedRequest}, so that the response can be routed back.
  *
  * @param link of the follower that asks; {@link #OWN} for the application of this node
  * @param id unique on that link

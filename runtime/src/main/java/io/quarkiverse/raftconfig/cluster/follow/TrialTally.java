@@ -12,8 +12,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
- * What the instances in a part of the tree say about a trial. The first four numbers count the instances that were asked to use
- * the new values; during {@link FeedFrame.Step#CALL}, those that could be asked.
+ * The summed votes on a trial of all instances in one part of the follower tree. The first four numbers count the instances
+ * that were asked to use the new values; during {@link FeedFrame.Step#CALL}, those that could be asked.
  *
  * @param open how many have not answered yet
  * @param fine how many use the values, and have no problem

@@ -76,8 +76,8 @@ public interface MemberNode extends Node {
     /** Whether another application, or another version of this one, is known to run. */
     boolean knowsOtherBuilds();
 
-    /** Lets instances on all nodes try values before they are written. This member conducts the trial. */
-    CoordinatedTrial conduct(CoordinatedTrial.Values values);
+    /** Lets instances on all nodes try values before they are written. This member coordinates the trial. */
+    CoordinatedTrial startTrial(CoordinatedTrial.Values values);
 
     /**
      * Why the last trial of a proposal has failed, if this node has learned it since its start; else null.

@@ -77,7 +77,8 @@ public final class RaftNode implements MemberNode {
     private volatile Followers followers = Followers.NONE;
 
     /**
-     * The ports of a node. It closes store, transport and lanes when its start fails, and when it is stopped. The caller ends
+     * The ports of a node. It closes store, transport and executors when its start fails, and when it is stopped. The caller
+     * ends
      * the loop, after {@link #stop}.
      */
     public record Ports(NodeEventLoop loop, NodeExecutors executors, RaftStore store, PeerTransport transport,
@@ -314,7 +315,7 @@ public final class RaftNode implements MemberNode {
     }
 
     @Override
-    public CoordinatedTrial conduct(CoordinatedTrial.Values values) {
+    public CoordinatedTrial startTrial(CoordinatedTrial.Values values) {
         return new CoordinatedTrial(loop, participant, below, ThreadLocalRandom.current().nextLong(), applications::builds,
                 values);
     }

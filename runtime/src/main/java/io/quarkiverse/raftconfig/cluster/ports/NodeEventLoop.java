@@ -4,7 +4,10 @@ import java.util.concurrent.RejectedExecutionException;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 
-/** The one thread on which a node runs. Nothing on it may block. */
+/**
+ * The single thread on which a node runs, with its timers and clocks. Nothing on it may block. Tests replace it with a loop in
+ * virtual time.
+ */
 public interface NodeEventLoop {
     /** Runs {@code task} on the loop, after all tasks given before by the same thread. From any thread. */
     void execute(Runnable task);

@@ -13,7 +13,10 @@ import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
 
-/** A node below this one in a trial, with all nodes below it. Once it is lost, it stays lost. */
+/**
+ * Tracks the answers of one node below this one in a trial, which include those of all nodes below it. A lost node does not
+ * rejoin the trial.
+ */
 final class DownstreamNode {
     private static final String LOST = "has disappeared, or does not answer any more";
 

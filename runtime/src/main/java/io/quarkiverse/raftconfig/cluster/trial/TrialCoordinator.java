@@ -17,7 +17,8 @@ import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
 /**
- * Conducts one trial, on the member that has the write.
+ * The state machine of one trial, on the member that received the write. It decides when the next group of instances gets the
+ * values, and whether the trial succeeds.
  *
  * <pre>
  * CALL ──→ ONE ──→ SOME ──→ ALL ──→ agreed: write
@@ -172,7 +173,7 @@ public final class TrialCoordinator {
     private @Nullable Verdict decide(long now, TrialTally tally) {
         if (now - lastMillis > limits.trialSilenceMillis()) {
             return new Verdict(Reason.LOST,
-                    List.of(new InstanceResult("", "", Vote.LOST, "the node that conducts the trial was paused")));
+                    List.of(new InstanceResult("", "", Vote.LOST, "the node that coordinates the trial was paused")));
         } else if (!hasCalled) {
             hasCalled = true;
             return null;

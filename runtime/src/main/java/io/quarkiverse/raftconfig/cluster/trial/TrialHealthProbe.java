@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.cluster.trial;
 
 import org.jspecify.annotations.Nullable;
 
-/** Notices during a trial whether the application on this node is healthy. */
+/** Reports during a trial whether the application on this node is healthy. A problem makes the trial fail. */
 public interface TrialHealthProbe {
     /**
      * Called about once a second during a trial, by one thread, which may block.

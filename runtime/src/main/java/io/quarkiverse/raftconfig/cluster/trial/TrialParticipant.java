@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 
-/** What one node does in trials, of which it knows one at a time. Not thread-safe. */
+/** The state machine with which a node takes part in trials, one at a time. Not thread-safe. */
 public final class TrialParticipant {
     /** More trials than can still have frames in flight. */
     private static final int ENDED_MAX = 100;
@@ -146,7 +146,7 @@ public final class TrialParticipant {
         return present == null ? null : present.trial();
     }
 
-    /** What the present trial is about; null if there is none, or if a node of an earlier version conducts it. */
+    /** What the present trial is about; null if there is none, or if a node of an earlier version coordinates it. */
     public FeedFrame.@Nullable About about() {
         return present == null ? null : present.about();
     }

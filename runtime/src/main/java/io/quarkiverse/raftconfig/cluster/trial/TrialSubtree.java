@@ -17,7 +17,10 @@ import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 
-/** One trial on one node: its own application, and the nodes below it. */
+/**
+ * The state of one trial on one node: it passes each step to the local application and to the nodes below, and sums their
+ * answers.
+ */
 final class TrialSubtree {
 
     private final LocalInstance self;
@@ -132,7 +135,7 @@ final class TrialSubtree {
         return own.isTrying() ? withChanges : null;
     }
 
-    /** Null if a node of an earlier version conducts the trial. */
+    /** Null if a node of an earlier version coordinates the trial. */
     FeedFrame.@Nullable About about() {
         return about;
     }

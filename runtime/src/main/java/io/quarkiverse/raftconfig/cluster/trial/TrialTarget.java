@@ -8,7 +8,7 @@ import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Use;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
 
-/** The application of this node in one trial. It tries the values only if it was healthy before. */
+/** The state of the local application in one trial. It gets the new values only if it was healthy before. */
 final class TrialTarget {
 
     private final LocalInstance self;
@@ -19,7 +19,7 @@ final class TrialTarget {
     private boolean isTrying;
     private long triesSinceMillis;
     private @Nullable String objection;
-    /** Null if the conductor does not want to know. */
+    /** Null if the coordinator does not want to know. */
     private @Nullable Use use;
 
     /** @param declares whether it declares one of the properties; null if it does not know their names */

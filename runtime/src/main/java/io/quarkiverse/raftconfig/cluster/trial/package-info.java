@@ -11,7 +11,7 @@
  * </pre>
  *
  * Nothing is stored before all have agreed. A node uses the new values only as long as it hears {@link FeedFrame.Try} again and
- * again. So a crash, a restart, a lost connection and the end of the conductor all end the trial, and nobody has to remember
+ * again. So a crash, a restart, a lost connection and the end of the coordinator all end the trial, and nobody has to remember
  * it.
  */
 @NullMarked

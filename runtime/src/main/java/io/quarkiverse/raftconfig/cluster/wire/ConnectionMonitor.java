@@ -6,7 +6,7 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 
 /**
- * Closes connections that must not stay: those of silent peers and of peers that are no longer trusted. Runs on the loop.
+ * Closes the connections of peers that are silent or no longer trusted. Runs on the loop.
  * <p>
  * TCP alone would not notice a dead host for minutes. So each end sends something several times in the period after which it
  * counts as dead. Heartbeats and their responses are enough for that. An end that has sent nothing since the last check sends a

@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
 import io.quarkiverse.raftconfig.raft.codec.FieldCodec;
 
 /**
- * The answer to a {@link HandshakeHello} that is accepted.
+ * The response with which a node accepts a {@link HandshakeHello}.
  *
  * @param cluster null while the sender is blank
  * @param process as in {@link HandshakeHello}

@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.codec.UnknownFormatException;
 
-/** What all connections of a started node share, and what happens if one of them can't go on. Runs on the loop. */
+/** The objects that all peer connections of a node share, and the handling of a connection that fails. Runs on the loop. */
 final class TransportContext {
     /**
      * So many failures within this time mean that this node can't process a message. Its sender repeats it after each

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 
 /**
- * The settings of Quarkus that can be replicated though the platform reads them: {@code runtime.source.LogLevels} applies them.
+ * Recognizes the settings for log levels, and checks their values. Unlike other settings of Quarkus they can always be
+ * replicated, because {@code runtime.source.LogLevels} applies them.
  */
 public final class LogLevelNames {
     private static final Pattern NAME = Pattern

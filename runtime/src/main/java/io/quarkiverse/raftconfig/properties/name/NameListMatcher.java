@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The names in {@code names.approval} or {@code names.trial}. A list or a map can be written as one text, or each element by
- * itself, and both change what the application reads. So a glob also covers what is below a name, and the map or list around
- * it.
+ * Matches property names against {@code names.approval} or {@code names.trial}. A list or a map can be written as one text, or
+ * each element by itself, and both change what the application reads. So a glob also covers what is below a name, and the map
+ * or list around it.
  *
  * <pre>
  * glob             covers

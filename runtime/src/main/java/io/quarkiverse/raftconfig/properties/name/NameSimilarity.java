@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-/** How close two names are, to suggest the right one. */
+/** Measures the edit distance between names, to suggest the right name for a mistyped one. */
 public final class NameSimilarity {
 
     /** The most letters in which a name differs from one that is suggested for it. */

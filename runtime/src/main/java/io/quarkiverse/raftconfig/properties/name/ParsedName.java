@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a property name:
+ * A property name, split into its parts:
  *
  * <pre>
  * %prod.shop."eu.west".hosts[0]

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The properties that REST clients send as headers. Only the name counts, so members also know those of the applications
- * that follow them.
+ * Recognizes the properties that REST clients send as HTTP headers, and checks their values. Only the name counts, so members
+ * also recognize those of the applications that follow them.
  */
 public final class RestClientHeaderNames {
 

@@ -22,8 +22,8 @@ import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 
 /**
- * A state for clients: properties, plans, proposals and their history, without {@link InternalNames}. Secrets are as they are
- * stored, except in a {@link DecryptedState}. Immutable.
+ * The state without {@link InternalNames}, as clients get it: properties, plans, proposals and their history. Secrets are as
+ * they are stored, except in a {@link DecryptedState}. Immutable.
  * <p>
  * A method that needs a revision which the history no longer has throws {@link RevisionCompacted}.
  */

@@ -12,7 +12,7 @@ import org.pcollections.TreePMap;
 
 import io.quarkiverse.raftconfig.Property;
 
-/** Collects the parts of a step of {@link DeltaEncoder}, and applies it when it is complete. */
+/** Collects the parts of a delta from {@link DeltaEncoder}, and applies it to a follower's state when it is complete. */
 public final class DeltaDecoder {
     /** Far more than the limits of a store permit. */
     private static final long BYTES_MAX = 1L << 30;

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Revision;
 
 /**
- * Brings one follower from state to state, in steps that {@link DeltaDecoder} applies. A follower gets each revision. If it is
- * too far behind, it gets one merged step with all that differs.
+ * Encodes the differences between states for one follower, as steps that {@link DeltaDecoder} applies. A follower gets one step
+ * for each revision. If it is too far behind, it gets one merged step with all differences.
  * <p>
  * The bytes are made from immutable states while they are sent. So a slow follower needs no memory except for the states that
  * it keeps alive.

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** The stored outcomes by idempotency key, the oldest first. Immutable. */
+/** The outcomes of recent commands by idempotency key, the oldest first, so that a retry gets the first result. Immutable. */
 record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<IdempotencyRecord.Key, IdempotencyRecord> byKey) {
     static final IdempotencyTable EMPTY = new IdempotencyTable(TreePMap.empty(), TreePMap.empty());
 

@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The last write of each session ({@link SessionCommand}), the longest idle one first. Immutable.
+ * The last write of each client session, so that a repeated {@link SessionCommand} is not applied twice. The longest idle
+ * session comes first. Immutable.
  *
  * @param forgottenUpTo the index of the last write whose session is forgotten; 0 for none
  */

@@ -18,8 +18,9 @@ import org.pcollections.TreePMap;
 import io.quarkiverse.raftconfig.Property;
 
 /**
- * The bytes of a whole state, for snapshots and backups. If a change shows another time than the log's, the version is 5, or 6
- * if the state names former clusters, and keys, sessions and history have both times. Versions before 0.2.0 read 4 only.
+ * Encodes and decodes a whole state, for snapshots and backups. If a change shows another time than the log's, the version is
+ * 5, or 6 if the state names former clusters, and keys, sessions and history have both times. Versions before 0.2.0 read 4
+ * only.
  * <p>
  * Canonical: equal states give equal bytes.
  */

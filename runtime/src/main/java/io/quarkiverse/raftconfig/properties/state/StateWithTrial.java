@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 
-/** What the application sees: a {@link DecryptedState}, and in front of it the values that it tries ({@link TrialOverlay}). */
+/**
+ * The state that the application reads: a {@link DecryptedState}, overlaid with the values of a trial ({@link TrialOverlay}) if
+ * one is running.
+ */
 public final class StateWithTrial implements ApplicationState {
     private final DecryptedState committed;
     private final @Nullable HypotheticalState tried;

@@ -7,7 +7,10 @@ import java.util.List;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
-/** A stored outcome, without names and values: a retry of the command contains these. */
+/**
+ * The compact form in which the state remembers an {@link Outcome} for retries. It has no names and values, because a retry of
+ * the command contains these.
+ */
 sealed interface StoredOutcome {
     /**
      * The most changes of a command whose single results are remembered: many outcomes are kept, and an import may have ten

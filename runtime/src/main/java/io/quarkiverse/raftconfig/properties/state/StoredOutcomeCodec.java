@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.properties.state;
 
 import io.quarkiverse.raftconfig.properties.state.StoredOutcome.Trace;
 
-/** The bytes of a {@link StoredOutcome}, a part of those of its state. */
+/** Encodes and decodes a {@link StoredOutcome}, as a part of the state. */
 final class StoredOutcomeCodec {
     private static final int DONE = 1;
     private static final int MISMATCHED = 2;

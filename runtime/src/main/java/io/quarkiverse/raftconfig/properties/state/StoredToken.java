@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
- * What the store knows of a token for one application. It can recognize the token by that, but can't make it again. Like a
+ * The stored record of a token for one application. It is enough to recognize the token, but not to recreate it. Like a
  * {@link Plan}, it is stored as a property whose name no client can write:
  *
  * <pre>

@@ -8,7 +8,7 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
- * What the holder of a {@link StoredToken} gets and may write.
+ * The properties that a follower with a {@link StoredToken} receives and may write.
  *
  * @param application whose own properties it gets, and the only ones that it may write
  * @param profiles whose properties it gets too, besides those without a profile. Sorted

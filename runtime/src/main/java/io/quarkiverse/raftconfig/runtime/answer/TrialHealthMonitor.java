@@ -71,7 +71,7 @@ public final class TrialHealthMonitor {
         String problem = null;
         boolean hasSeenWork = false;
         for (TrialHealthProbe probe : probes.get()) {
-            // Ask every judge, even after a problem: each must record its baseline.
+            // Ask every probe, even after a problem: each must record its baseline.
             String found = probe.problem(phase);
             problem = problem == null ? found : problem;
             looksAt.add(probe.looksAt());

@@ -20,7 +20,10 @@ import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
 
-/** One attempt to create an instance of a bean: what it has read and called, and its result. */
+/**
+ * One attempt to create an instance of a live bean: its result, and the properties and beans that it has used. These decide
+ * when the bean is reloaded.
+ */
 final class BeanCreation {
     private static final AtomicLong ENDED = new AtomicLong();
 
@@ -40,7 +43,7 @@ final class BeanCreation {
     volatile Map<String, String> prefixes = Map.of();
     /** Whether it was made during a trial. */
     private volatile boolean isOfTrial;
-    /** While it has tried values, an instance with the stored ones, for code whose results last. */
+    /** While it has tried values, an instance with the stored ones, for code that keeps its values. */
     volatile @Nullable BeanSlot untried;
     /** Set if the application has asked for a new instance. */
     volatile boolean isDiscarded;
@@ -74,7 +77,9 @@ final class BeanCreation {
         order = ENDED.incrementAndGet();
     }
 
-    /** Called when it is the instance for {@code state}. Once its values are there to stay, it outlasts a failure. */
+    /**
+     * Called when it is the instance for {@code state}. Once its values are permanent, it remains in use after a failed reload.
+     */
     void isUsedIn(@Nullable StateWithTrial state) {
         if (failedBefore != null && (state == null || inputs == null || !inputs.areTemporaryIn(state))) {
             failedBefore = null;
@@ -97,7 +102,7 @@ final class BeanCreation {
         return allInputs().stream().anyMatch(it -> it.differIn(state));
     }
 
-    /** Whether lasting code that calls it holds its names. A REST client returns data of another service, and not values. */
+    /** Whether a caller can keep values of this instance. A REST client returns data of another service, and not values. */
     boolean canBeKept() {
         return isMadeLive && !isRestClient(bean);
     }
@@ -122,7 +127,7 @@ final class BeanCreation {
         return order;
     }
 
-    /** A mapping that is equal to the old one does not replace it, so that the beans that have called it stay too. */
+    /** A mapping that is equal to the old one does not replace it, so that the beans that have called it need no reload. */
     void keepEqualMapping(BeanCreation old) {
         if (isMapping(bean) && Objects.equals(instance, old.instance)) {
             instance = old.instance;

@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
 
 /**
- * What the scope has of one bean.
+ * The entry of one bean in {@link ConfigScopeContext}: its current instance, and its last failed reload.
  *
  * @param used the instance that callers get; null if no creation has succeeded yet
  * @param failed the last creation, if it has failed

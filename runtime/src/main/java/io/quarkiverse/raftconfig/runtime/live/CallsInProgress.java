@@ -22,7 +22,8 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 
 /**
- * The calls of one instance that are in progress. Thread-safe.
+ * Counts the running calls of one bean instance, so that a replaced instance is destroyed only after they have ended.
+ * Thread-safe.
  * <p>
  * The interceptor also sees the calls that an instance makes itself, for instance from a timer or a loop that only its
  * {@code @PreDestroy} method stops. So these delay its destruction for a limited time, unlike those through the scope.

@@ -38,9 +38,8 @@ import io.quarkus.arc.InjectableContext;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
- * The instances of {@link ConfigScoped} beans. One {@link ReloadCycle} at a time replaces them in the background, and publishes
- * all
- * of its instances with one write. So a caller of a bean that has an instance never waits.
+ * The CDI context of {@link ConfigScoped} beans. One {@link ReloadCycle} at a time replaces their instances in the background,
+ * and publishes all new instances at once. So a caller of a bean that has an instance never waits.
  * <p>
  * The first instance of a bean is created as in any other scope, by its first caller. That does not wait for other beans: a
  * constructor may be waiting for this very thread.
@@ -53,11 +52,11 @@ public final class ConfigScopeContext implements InjectableContext {
     private final KeptValueTracker keptValueTracker = new KeptValueTracker(this);
     private final NonReloadableCreationDetector creationDetector = new NonReloadableCreationDetector();
     private final Map<Contextual<?>, Lock> firstCreations = new ConcurrentHashMap<>();
-    /** How many threads run a round. Usually none does, and a call does not need {@link #OF_THREAD}. */
+    /** How many threads run a cycle. Usually none does, and a call does not need {@link #OF_THREAD}. */
     private final AtomicInteger rounds = new AtomicInteger();
     /** Never changed after it was published. */
     private volatile Map<Contextual<?>, BeanSlot> slots = Map.of();
-    /** The round that replaces instances now. */
+    /** The cycle that replaces instances now. */
     private volatile @Nullable ReloadCycle replacing;
     private volatile @Nullable ReloadEnvironment environment;
     private volatile Supplier<CompletableFuture<Void>> catchUp = () -> CompletableFuture.completedFuture(null);
@@ -72,7 +71,7 @@ public final class ConfigScopeContext implements InjectableContext {
     /**
      * From now on, what a creation reads is recorded.
      *
-     * @param rounds begins a round in the background, and completes when it has ended
+     * @param rounds begins a cycle in the background, and completes when it has ended
      */
     void use(ReloadEnvironment environment, Supplier<CompletableFuture<Void>> rounds) {
         this.environment = environment;
@@ -157,7 +156,10 @@ public final class ConfigScopeContext implements InjectableContext {
         return slot == null ? null : (T) slot.handOut();
     }
 
-    /** A cached method keeps only what counts as a copy. Its calls of a REST client, for instance, are part of the trial. */
+    /**
+     * A cached method keeps only the values of beans that {@link BeanCreation#canBeKept}. Its calls of a REST client, for
+     * instance, are part of the trial.
+     */
     private boolean wouldBeKept(BeanCreation called) {
         return (called.canBeKept() && keptValueTracker.isOnThisThread()) || creationDetector.isOnStack(Arc.container(), this);
     }
@@ -213,8 +215,8 @@ public final class ConfigScopeContext implements InjectableContext {
     /**
      * Replaces the instances that the newest state has outdated. Called by one thread at a time.
      *
-     * @param begun the round to continue, from {@link #giveUpSlowCycle}; null for a new one
-     * @return false if the round was given up
+     * @param begun the cycle to continue, from {@link #giveUpSlowCycle}; null for a new one
+     * @return false if the cycle was given up
      */
     boolean update(@Nullable ReloadCycle begun) {
         ReloadEnvironment from = Objects.requireNonNull(environment);

@@ -27,9 +27,9 @@ import io.quarkus.arc.InjectableBean;
 import io.quarkus.runtime.Application;
 
 /**
- * Watches code whose results last until a restart: the start of the application, and the code with {@link MayKeepValues}. Such
- * code
- * may keep what it gets from a live mapping or bean, so each of its calls becomes a {@link KeptValues}. Thread-safe.
+ * Detects code that may keep a live value until a restart: the start of the application, and methods with
+ * {@link MayKeepValues}. Each call from such code to a live mapping or bean is recorded as {@link KeptValues}, so that a write
+ * can report who still has the old value. Thread-safe.
  * <p>
  * The build knows which code that is, and which methods of mappings it calls directly. These names are held from the start, on
  * all instances alike. Other calls count when they happen, such as those in lambdas. The call stack only shows what ArC does
@@ -51,7 +51,7 @@ final class KeptValueTracker {
     private volatile @Nullable ReloadEnvironment begunWith;
 
     /**
-     * @param during the live creation in progress when the code began. Calls by a later one are its inputs, not copies
+     * @param during the live creation in progress when the code began. Calls by a later one are its inputs, not kept values
      * @param creator null unless the code is the creation of a bean: then the class with which ArC creates it
      * @param outer the code that has called this one
      */
@@ -69,7 +69,7 @@ final class KeptValueTracker {
     /**
      * Called by the thread of the start, before its first observer.
      *
-     * @param allReads whether it counts as a copy too if such code reads the configuration itself
+     * @param allReads whether such code also keeps what it reads from the configuration itself
      */
     void startsOnThisThread(ReloadEnvironment environment, boolean allReads) {
         starter = Thread.currentThread();
@@ -109,7 +109,7 @@ final class KeptValueTracker {
         keepers.decrementAndGet();
     }
 
-    /** Runs {@code code}, and records each live value that it gets as a copy by {@code place}. */
+    /** Runs {@code code}, and records each live value that it gets as kept by {@code place}. */
     <T extends @Nullable Object> T runAs(String place, Callable<T> code) throws Exception {
         Keeper outer = OF_THREAD.get();
         enter(new Keeper(place, context.creation(), null, outer));
@@ -120,7 +120,10 @@ final class KeptValueTracker {
         }
     }
 
-    /** This thread begins to create {@code bean}. Until {@link #creationEnds}, its calls are copies by that bean. */
+    /**
+     * This thread begins to create {@code bean}. Until {@link #creationEnds}, the values that it gets count as kept by that
+     * bean.
+     */
     void creationBegins(Bean<?> bean) {
         enter(new Keeper(bean.getBeanClass().getName(), context.creation(), bean.getClass(), OF_THREAD.get()));
     }
@@ -158,7 +161,7 @@ final class KeptValueTracker {
         return stack().walk(frames -> frames.anyMatch(it -> it.getDeclaringClass() == type));
     }
 
-    /** Whether this thread creates a live bean, and no code whose result lasts has begun since. */
+    /** Whether this thread creates a live bean, and no code that keeps values has begun since. */
     boolean isInLiveCreation() {
         return context.creation() != null && place() == null;
     }
@@ -182,7 +185,7 @@ final class KeptValueTracker {
         ReloadEnvironment environment = calls.add(call) ? begunWith : null;
         if (environment != null) {
             add(call, used, false, environment);
-            // The names are held now, and a round may have replaced that instance meanwhile.
+            // The names are held now, and a reload may have replaced that instance meanwhile.
             context.updateSoon();
         }
     }

@@ -95,7 +95,7 @@ public final class LiveMappings {
                     && (scope == ConfigScoped.class || scope == Dependent.class);
             Object proxy = Arc.container().select(type, isAskedFor ? ASKED_FOR : MADE_LIVE).get();
             if (creation != null && (scope == ConfigScoped.class || (scope == Dependent.class && !everywhere))) {
-                // The instance of this round, which never changes. The bean is created anew with the next one.
+                // The instance of this cycle, which never changes. The bean is reloaded with the next one.
                 return ClientProxy.unwrap(proxy);
             }
             return everywhere || scope == ConfigScoped.class ? proxy : fromStartup(type, prefix(context));

@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
 
-/** Properties that are given to an object that stays, such as the size of a pool. */
+/** Properties that are applied to an existing object, such as the size of a pool. */
 public final class LiveSetting<T> {
     private final String owner;
     private final Supplier<T> reader;

@@ -49,9 +49,9 @@ public class LiveUpdates implements LivePart {
     /** Guarded by this, like the next three. */
     private boolean isUpdating;
     private boolean isTicking;
-    /** Completed by the round that runs now. */
+    /** Completed by the cycle that runs now. */
     private @Nullable CompletableFuture<Void> running;
-    /** Completed by the round after it. */
+    /** Completed by the cycle after it. */
     private @Nullable CompletableFuture<Void> waiting;
 
     LiveUpdates() {

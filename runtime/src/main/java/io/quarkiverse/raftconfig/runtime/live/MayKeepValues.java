@@ -21,8 +21,8 @@ import jakarta.interceptor.InvocationContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The build adds it to methods whose results last: producers, and methods with {@code @CacheResult}. See
- * {@link KeptValueTracker}.
+ * Marks code that may keep the values it reads until a restart: producers, and methods with {@code @CacheResult}. The build
+ * adds it, so that {@link KeptValueTracker} sees when such code runs.
  */
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)

@@ -22,13 +22,13 @@ import io.quarkus.arc.InjectableBean;
 import io.smallrye.mutiny.unchecked.Unchecked;
 
 /**
- * The beans that have got the scope from the setting {@code live}, but own something that a new instance would lose. The build
- * knows that only when their scope is fixed. They behave like {@code @ApplicationScoped} beans: the first call creates the
- * instance, and no change replaces it.
+ * Manages the beans that got the live scope from the setting {@code live}, but own something that a reload would lose. The
+ * build finds that out only after their scope is fixed. They behave like {@code @ApplicationScoped} beans: the first call
+ * creates the instance, and no change replaces it.
  */
 public final class NonReloadableBeans {
     /** Has the identifier of one such bean on each line. */
-    public static final String RESOURCE = "META-INF/quarkus-raft-config/staying-beans.txt";
+    public static final String RESOURCE = "META-INF/quarkus-raft-config/non-reloadable-beans.txt";
 
     private final Map<String, Holder> holders;
 

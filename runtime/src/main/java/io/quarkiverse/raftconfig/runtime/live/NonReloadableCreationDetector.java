@@ -16,13 +16,17 @@ import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 
 /**
- * Whether a thread creates a bean that lasts until a restart. It must get no value that may be taken back.
+ * Detects whether the current thread is creating a non-reloadable bean. Such a bean must not get the values of a trial, because
+ * it would keep them after the trial has failed.
  * <p>
  * Interceptors would miss injections, private producers, and all beans of an application without the setting {@code live}. So
  * this looks at the call stack. That is slow, but it happens only for reads of tried values. Thread-safe.
  */
 public final class NonReloadableCreationDetector {
-    /** By the class with which ArC creates it, whether a bean lasts. A {@code @Dependent} one lasts as long as its owner. */
+    /**
+     * By the class with which ArC creates it, whether a bean is non-reloadable. For a {@code @Dependent} one, its owner
+     * decides.
+     */
     private volatile @Nullable Map<Class<?>, Boolean> nonReloadable;
 
     /** Also true for other {@link KeptValueTracker}, such as a method with a cached result. */

@@ -25,10 +25,11 @@ import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
 import io.quarkus.arc.InjectableBean;
 
 /**
- * Creates the instances that one state has outdated, on one thread. Callers get none of them before it has ended. A bean that
- * calls another one while it is created gets the instance of this round, and is created anew whenever that one is.
+ * One pass that creates new instances of the beans whose properties have changed, on one thread. Callers get none of the new
+ * instances before the cycle has ended. If a bean calls another one during its creation, it gets the instance of this cycle,
+ * and from then on is reloaded together with that bean.
  * <p>
- * No thread can be forced to leave a constructor that hangs. So {@link #giveUp} leaves the thread behind, and returns a round
+ * No thread can be forced to leave a constructor that hangs. So {@link #giveUp} leaves the thread behind, and returns a cycle
  * that continues on another one.
  */
 final class ReloadCycle {
@@ -39,7 +40,7 @@ final class ReloadCycle {
     private final Map<Contextual<?>, BeanSlot> before;
     private final @Nullable ReloadEnvironment environment;
     private final @Nullable StateWithTrial state;
-    /** The bean that gets its first instance; null in a round that replaces instances. */
+    /** The bean that gets its first instance; null in a cycle that replaces instances. */
     private final @Nullable InjectableBean<?> first;
     private final Map<InjectableBean<?>, BeanSlot> resolved = new ConcurrentHashMap<>();
     private final Set<InjectableBean<?>> resolving = new HashSet<>();
@@ -66,7 +67,7 @@ final class ReloadCycle {
     }
 
     /**
-     * It replaces no instance, but also creates the beans without one that {@code bean} calls.
+     * Creates the first instance of {@code bean}, and of the beans that it calls if they have none. It replaces no instance.
      *
      * @param environment null if the configuration is not complete yet
      */
@@ -113,7 +114,7 @@ final class ReloadCycle {
         return attempt == null ? null : attempt.creation;
     }
 
-    /** Those that have succeeded. */
+    /** The creations that have succeeded. */
     synchronized List<BeanCreation> created() {
         return List.copyOf(created);
     }
@@ -158,7 +159,7 @@ final class ReloadCycle {
             return failed == null ? last : new BeanSlot(used, null);
         }
         if (used != null && used.failedBefore != null && !isOutdated(used.failedBefore)) {
-            // The bean had no instance with these values. Its present one must not outlive a temporary or tried value.
+            // The values are back to ones with which the bean could never be created: it got its only instance from a temporary value or a trial. That instance must end with those values, so start from an empty slot.
             return create(bean, BeanSlot.EMPTY, false);
         }
         boolean isRetry = failed != null && !isOutdated(failed.creation());
@@ -169,7 +170,7 @@ final class ReloadCycle {
         if (creation.isDiscarded || (state != null && (creation.inputs == null || creation.inputs.differIn(state)))) {
             return true;
         }
-        // If it has called a bean that is being resolved, the dependency is now the other way round.
+        // It is also outdated if a bean that it has called has a new instance. If that bean is still being resolved, it now depends on this one, so the recorded call is obsolete.
         return creation.called.entrySet().stream().anyMatch(it -> resolving.contains(it.getKey())
                 || resolve(it.getKey()).instance() != it.getValue().map(BeanCreation::instance).orElse(null));
     }
@@ -213,7 +214,7 @@ final class ReloadCycle {
     /**
      * Called once a second, by another thread. If a creation takes too long, it counts as failed, and is interrupted.
      *
-     * @return the round that continues this one; null if this one goes on
+     * @return the cycle that continues this one; null if this one goes on
      */
     synchronized @Nullable ReloadCycle giveUp(StateWithTrial newest) {
         Attempt attempt = running.peek();

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
- * What live beans and settings need of the application's complete configuration.
+ * The parts of the application's configuration that a reload of beans and settings needs.
  *
  * @param state what {@code source} shows
  * @param application loads the application's classes

@@ -8,7 +8,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 
-/** Why a bean or setting can't use the present values. It stays the same object as long as the same values fail. */
+/** The reason why a bean or setting can't use the current values. The object is reused as long as the same values fail. */
 final class ReloadFailure {
     private final String owner;
     private final String reason;

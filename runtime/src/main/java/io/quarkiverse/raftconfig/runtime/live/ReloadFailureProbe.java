@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
 
-/** Objects during a trial if a bean or a setting can't use the new values, or if a bean takes long to be created. */
+/** Reports a problem during a trial if a bean or a setting can't use the new values, or if a reload takes too long. */
 @Singleton
 public class ReloadFailureProbe implements TrialHealthProbe {
 

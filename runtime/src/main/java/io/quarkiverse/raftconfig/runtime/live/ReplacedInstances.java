@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The instances that callers no longer get, until they can be destroyed. Thread-safe. */
+/** The old instances of reloaded beans, until their last call has ended and they can be destroyed. Thread-safe. */
 final class ReplacedInstances {
     private final Set<BeanCreation> all = ConcurrentHashMap.newKeySet();
 

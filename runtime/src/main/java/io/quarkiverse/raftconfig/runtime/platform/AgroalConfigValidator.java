@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
 import io.quarkus.agroal.runtime.DataSourceJdbcRuntimeConfig;
 import io.quarkus.agroal.runtime.DataSourcesJdbcRuntimeConfig;
 
-/** Gives the sizes and timeouts of each data source to Agroal, which validates them. No pool is created. */
+/** Validates the sizes and timeouts of each data source before a write, by passing them to Agroal. No pool is created. */
 public class AgroalConfigValidator implements ExtensionConfigValidator {
 
     static final String EXPECTED = "a max-size of at least 1, a min-size from 0 to the max-size, and timeouts from 0 to 290 years";

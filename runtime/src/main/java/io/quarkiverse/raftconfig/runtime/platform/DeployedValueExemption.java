@@ -7,7 +7,10 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 
-/** Some checks of writes are stricter than Quarkus. They are not for deployed values, not even when a removal restores one. */
+/**
+ * Recognizes deployed values, which are exempt from the checks that are stricter than Quarkus, even when a removal restores
+ * one.
+ */
 final class DeployedValueExemption {
 
     private DeployedValueExemption() {

@@ -12,7 +12,7 @@ import io.smallrye.faulttolerance.config.FaultToleranceMethods;
 import io.smallrye.faulttolerance.config.FaultToleranceOperation;
 import io.smallrye.faulttolerance.core.util.Durations;
 
-/** Lets SmallRye Fault Tolerance read and validate the settings of each guarded method again. */
+/** Validates the settings of each guarded method before a write, by letting SmallRye Fault Tolerance read them again. */
 public class FaultToleranceConfigValidator implements ExtensionConfigValidator {
 
     /** The attributes whose values are classes, by the names of MicroProfile, of SmallRye and of Quarkus. */

@@ -31,8 +31,8 @@ import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.inject.ConfigProducerUtil;
 
 /**
- * With {@code live=safe}, a plain {@code @ConfigProperty} gets the held value. Otherwise a bean that is first called after a
- * change would have the new value, while the beans that hold the name for it have the old one.
+ * Injects the held value into a plain {@code @ConfigProperty}, with {@code live=safe}. Otherwise a bean that is first called
+ * after a change would have the new value, while the other beans keep the old one.
  */
 public final class HeldValueInjection {
     private HeldValueInjection() {

@@ -7,7 +7,7 @@ import org.apache.kafka.common.utils.Utils;
 
 import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
 
-/** Gives the addresses of brokers to the parser of the Kafka client. No name is resolved. */
+/** Validates the addresses of brokers before a write, with the parser of the Kafka client. No name is resolved. */
 public class KafkaConfigValidator implements ExtensionConfigValidator {
 
     @Override

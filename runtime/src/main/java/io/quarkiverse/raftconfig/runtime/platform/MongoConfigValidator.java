@@ -6,7 +6,7 @@ import com.mongodb.ConnectionString;
 
 import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
 
-/** Gives connection strings to the parser of MongoDB, except those for which it would ask DNS. */
+/** Validates connection strings before a write, with the parser of MongoDB. It skips those that would need a DNS query. */
 public class MongoConfigValidator implements ExtensionConfigValidator {
 
     @Override

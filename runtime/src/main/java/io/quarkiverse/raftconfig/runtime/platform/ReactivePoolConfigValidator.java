@@ -8,7 +8,9 @@ import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
 import io.vertx.sqlclient.PoolOptions;
 import io.vertx.sqlclient.SqlConnectOptions;
 
-/** Gives the addresses and sizes of reactive data sources to the SQL client of Vert.x. No pool is created. */
+/**
+ * Validates the addresses and sizes of reactive data sources before a write, with the SQL client of Vert.x. No pool is created.
+ */
 public class ReactivePoolConfigValidator implements ExtensionConfigValidator {
 
     @Override

@@ -18,7 +18,7 @@ import io.quarkus.scheduler.common.runtime.CronParser;
 import io.quarkus.scheduler.common.runtime.SchedulerContext;
 import io.quarkus.scheduler.common.runtime.util.SchedulerUtils;
 
-/** Gives the attributes of each {@code @Scheduled} to the parsers of the scheduler. */
+/** Validates the attributes of each {@code @Scheduled} before a write, with the parsers of the scheduler. */
 public class SchedulerConfigValidator implements ExtensionConfigValidator {
 
     static final String IN_EVERY_MONTH = "that the scheduler can evaluate in every month";

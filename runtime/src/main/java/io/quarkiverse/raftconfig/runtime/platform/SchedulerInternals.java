@@ -24,8 +24,8 @@ import io.quarkus.scheduler.Trigger;
 import io.quarkus.scheduler.common.runtime.ScheduledInvoker;
 
 /**
- * The private members of Quarkus' simple scheduler that give a job another trigger. Its API can't change a job that an
- * annotation declares, and a job that the API creates has no description, no pause and no previous run.
+ * Accesses the private members of Quarkus' simple scheduler, to give a job another trigger. The scheduler's API can't change a
+ * job that an annotation declares, and a job that the API creates has no description, no pause and no previous run.
  */
 public final class SchedulerInternals {
     private static final String SCHEDULER = "io.quarkus.scheduler.runtime.SimpleScheduler";

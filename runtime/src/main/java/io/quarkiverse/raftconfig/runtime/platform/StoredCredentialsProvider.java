@@ -12,7 +12,10 @@ import io.quarkus.credentials.CredentialsProvider;
 import io.smallrye.config.SecretKeys;
 import io.smallrye.config.SmallRyeConfig;
 
-/** Gives a pool the present user and password. Agroal and the reactive SQL clients ask for each new connection. */
+/**
+ * Provides the current user and password to a connection pool, so that they can be rotated without a restart. Agroal and the
+ * reactive SQL clients ask for each new connection.
+ */
 @Named(RaftConfigSource.NAME)
 public class StoredCredentialsProvider implements CredentialsProvider {
 

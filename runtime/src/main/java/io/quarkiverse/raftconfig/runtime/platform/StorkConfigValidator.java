@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
 import io.smallrye.stork.utils.StorkAddressUtils;
 
-/** Gives the addresses of a static service discovery to the parser of Stork. */
+/** Validates the addresses of a static service discovery before a write, with the parser of Stork. */
 public class StorkConfigValidator implements ExtensionConfigValidator {
 
     @Override

@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * What another extension does with the configuration at its start, besides building its mappings. An implementation calls the
- * code of that extension, so that {@link NextStart} gets its real verdict. Beans of this type are found at the first write.
+ * Repeats the validation that another extension does at its start, besides building its mappings. An implementation calls the
+ * code of that extension, so that {@link NextStart} gets the real result. Beans of this type are found at the first write.
  */
 public interface ExtensionConfigValidator {
 

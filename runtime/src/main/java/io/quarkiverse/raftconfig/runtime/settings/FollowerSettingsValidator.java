@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 
 /**
- * The rules for the settings of followers, and of the nodes that serve them.
+ * Validates the settings of followers, and of the nodes that serve them.
  *
  * @param profiles that are active
  * @param problems called with the name of each invalid setting and the reason

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 import io.quarkiverse.raftconfig.properties.state.ApplicationState;
 
 /**
- * The two forms of a list or map, whole or by element:
+ * Decides which form of a list or map the application reads. Each can be written as a whole, or by element:
  *
  * <pre>
  * tags=x,y        tags[0]=x  tags[1]=y

@@ -23,8 +23,8 @@ import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
 
 /**
- * Records the names that the application has asked its configuration for, also in vain, and how often since its start. It
- * keeps no values, and at most {@link #CHARACTERS_MAX} of names. Thread-safe.
+ * Records which names the application has looked up, including missing ones, and how often since its start. So a write can
+ * report whether a property is used. It stores no values, and at most {@link #CHARACTERS_MAX} of names. Thread-safe.
  * <p>
  * It is the outermost interceptor. A config source sees only what the others make of a name: profiles, expressions and former
  * names.

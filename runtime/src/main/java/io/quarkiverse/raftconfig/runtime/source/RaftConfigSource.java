@@ -137,7 +137,7 @@ public final class RaftConfigSource implements ConfigSource {
         return !Objects.equals(value, stored) && runsKeepingCode() ? stored : value;
     }
 
-    /** @param lastingCode whether the result of the code on the calling thread lasts until a restart. It may be slow */
+    /** @param lastingCode whether the code on the calling thread keeps its values until a restart. It may be slow */
     public void hideTrialsFrom(BooleanSupplier lastingCode) {
         isKeepingCode = lastingCode;
     }

@@ -21,10 +21,9 @@ import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 
 /**
- * What one piece of work has read from the replicated properties. It is more exact than a {@link LiveValueRead}, because the
- * work is
- * expensive: it compares values instead of revisions, and only the names that are elements of what was read. Other threads can
- * ask it while the work runs.
+ * The replicated properties that one expensive task, such as the creation of a bean, has read. They decide whether a change
+ * requires the task to run again. This is more exact than a {@link LiveValueRead}: it compares values instead of revisions, and
+ * only the names that are elements of what was read. Other threads can query it while the task runs.
  */
 public final class RecordedInputs {
     private final RaftConfigSource source;

@@ -30,9 +30,9 @@ public final class HeldValues {
     private final Dependents dependents;
     private final PropertyReaderFinder readers;
     private final HypotheticalConfig config;
-    /** The members, as {@code class#member}, into which values are injected that last until a restart. */
+    /** The members, as {@code class#member}, that keep an injected value until a restart. */
     private final Set<String> lasting;
-    /** Those of {@code @Dependent} classes that may belong to a bean that stays, or to a live one. */
+    /** Those of {@code @Dependent} classes that may belong to a non-reloadable bean, or to a live one. */
     private final Set<String> sometimesLasting;
     private volatile @Nullable View last;
 
@@ -93,7 +93,7 @@ public final class HeldValues {
     }
 
     /**
-     * Whether a value that is injected into {@code member} lasts until a restart.
+     * Whether {@code member} keeps an injected value until a restart.
      *
      * @param isOfLiveBean whether the value is injected while a live bean is created
      */

@@ -5,7 +5,8 @@ import java.util.function.Predicate;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 
 /**
- * The values that some code has seen, and may keep until a restart. An example is a producer that has called a live mapping.
+ * Records that some code has read live values, and may keep them until a restart. An example is a producer that has called a
+ * live mapping.
  *
  * @param place that code, for people
  * @param names true for the names that it has seen, without profiles

@@ -54,7 +54,7 @@ sealed interface PropertyReader {
         } else if (this instanceof Keeping || this == Anonymous.UNCERTAIN) {
             return Effect.RESTART;
         } else if (this instanceof MayKeep || this instanceof Early) {
-            // A copy does not count as a use: its source does. An early reader never gets a stored value.
+            // A kept value does not count as a use: the reader from which it came does. An early reader never gets a stored value.
             return Effect.UNUSED;
         }
         throw new AssertionError("unhandled reader: " + this);

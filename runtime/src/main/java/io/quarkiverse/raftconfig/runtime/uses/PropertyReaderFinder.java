@@ -119,7 +119,7 @@ public final class PropertyReaderFinder {
             PropertyReader live = place.isMadeLive() || place.isExpression() ? MADE_LIVE : ASKING;
             return place.has(Trait.ALSO_KEPT) ? Stream.of(live, keeping) : Stream.of(live);
         } else if (place.has(Trait.LIFETIME_UNKNOWN)) {
-            // The filter of a REST client, for instance, is created anew with each client.
+            // The filter of a REST client, for instance, is created again with each client.
             String whole = Schema.withoutWildcards(place.name());
             return Stream.of(liveReaderOf(whole)
                     .orElseGet(() -> getsNewValues(whole) || isReadOften(whole) ? UNCERTAIN : keeping));

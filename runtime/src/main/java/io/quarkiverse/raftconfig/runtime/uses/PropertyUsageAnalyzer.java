@@ -23,9 +23,9 @@ import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 
 /**
- * Whether and when the application on this node uses a property, by its {@link PropertyReaderFinder}. A read that has not
- * happened yet can't
- * be seen, so a name can change from unused to restart, and then to live. Thread-safe.
+ * Decides whether the application on this node uses a property, and whether a new value needs a restart. It asks
+ * {@link PropertyReaderFinder}. A read that has not happened yet can't be seen, so a name can change from unused to restart,
+ * and then to live. Thread-safe.
  */
 public final class PropertyUsageAnalyzer {
     private final Schema schema;

@@ -34,8 +34,8 @@ import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.smallrye.config.ConfigValue;
 
 /**
- * Finds the places on this instance that still use an older value, and will until a restart. Such a place has the values of one
- * state: that of the start, or that in which its bean was created. Nothing is compared until somebody asks. Thread-safe.
+ * Finds the places on this instance that keep an older value until a restart. Such a place has the values of one state: that of
+ * the start, or that in which its bean was created. Values are only compared on request. Thread-safe.
  */
 public final class StaleValueFinder {
 

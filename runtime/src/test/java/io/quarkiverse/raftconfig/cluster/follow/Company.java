@@ -103,7 +103,7 @@ final class Company {
             case 5 -> approve();
             case 6 -> rollBack(prefix, prefix.isEmpty() ? "ann" : owner + " team");
             case 7 -> changeKey();
-            case 8, 9 -> conductTrial();
+            case 8, 9 -> startTrial();
             case 10 -> withdraw();
             default ->
                 apply(new Transaction(owner + " team", "about " + owner, idempotencyKey(owner), List.of(anyChange(prefix))));
@@ -179,7 +179,7 @@ final class Company {
         }
     }
 
-    private void conductTrial() {
+    private void startTrial() {
         List<Change> changes = Stream.of(any(PREFIXES), any(PREFIXES)).distinct().map(this::anyChange).toList();
         List<String> names = changes.stream().map(Change::name).toList();
         String by = names.size() == 1 ? Objects.requireNonNullElse(ParsedName.of(names.get(0)).profile(), "ann") : "ann";

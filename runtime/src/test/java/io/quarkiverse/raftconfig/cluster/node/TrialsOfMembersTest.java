@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 class TrialsOfMembersTest {
     private final VirtualCluster cluster = VirtualCluster.running(3, 1);
     private final NodeId leader = cluster.leader();
-    private final NodeId conductor = cluster.follower();
+    private final NodeId coordinator = cluster.follower();
     private final List<App> apps = new ArrayList<>();
     private boolean isBad;
     private boolean isEverywhere;
@@ -38,7 +38,7 @@ class TrialsOfMembersTest {
 
     @BeforeEach
     void runApplications() {
-        cluster.get(cluster.put(conductor, "greeting", "old"));
+        cluster.get(cluster.put(coordinator, "greeting", "old"));
         for (NodeId id : cluster.running()) {
             App app = new App(id);
             apps.add(app);
@@ -49,14 +49,14 @@ class TrialsOfMembersTest {
     @Test
     void allTryAValueBeforeItIsWritten() {
         // when the value is tried, and nobody objects
-        CoordinatedTrial coordinated = conduct(conductor);
+        CoordinatedTrial coordinated = startTrial(coordinator);
         Verdict verdict = cluster.get(coordinated.verdict());
 
         // then one other instance has used it first, and then all do
         assertThat(verdict.reason()).as("%s", verdict).isEqualTo(Reason.AGREED);
         assertThat(apps).allMatch(it -> it.tries);
         App first = apps.stream().min(Comparator.comparingLong(it -> it.sinceMillis)).orElseThrow();
-        assertThat(first.node).isNotIn(conductor, leader);
+        assertThat(first.node).isNotIn(coordinator, leader);
         assertThat(apps).filteredOn(it -> !it.equals(first)).allMatch(it -> it.sinceMillis - first.sinceMillis > 5_000);
 
         // and nobody after the end
@@ -67,7 +67,7 @@ class TrialsOfMembersTest {
     @Test
     void oneThatObjectsProtectsTheOthers() {
         isBad = true;
-        Verdict verdict = cluster.get(conduct(conductor).verdict());
+        Verdict verdict = cluster.get(startTrial(coordinator).verdict());
 
         assertThat(verdict.reason()).isEqualTo(Reason.OBJECTED);
         assertThat(verdict.results()).singleElement().satisfies(it -> {
@@ -81,13 +81,13 @@ class TrialsOfMembersTest {
     @Test
     void aProblemThatAllHaveIsNotBlamedOnTheValue() {
         isEverywhere = true;
-        assertThat(cluster.get(conduct(leader).verdict()).reason()).isEqualTo(Reason.NOT_COMPARABLE);
+        assertThat(cluster.get(startTrial(leader).verdict()).reason()).isEqualTo(Reason.NOT_COMPARABLE);
     }
 
     @Test
     void aTrialNeedsNoLeader() {
-        // given a trial that a follower conducts, in which another follower uses the value first
-        CoordinatedTrial coordinated = conduct(conductor);
+        // given a trial that a follower coordinates, in which another follower uses the value first
+        CoordinatedTrial coordinated = startTrial(coordinator);
         cluster.await(this::isTried);
         assertThat(apps).filteredOn(it -> it.tries).extracting(it -> it.node).doesNotContain(leader);
 
@@ -100,25 +100,25 @@ class TrialsOfMembersTest {
     @Test
     void aValueWithWhichNobodyHasWorkedIsNotWritten() {
         isIdle = true;
-        Verdict verdict = cluster.get(conduct(conductor).verdict());
+        Verdict verdict = cluster.get(startTrial(coordinator).verdict());
 
         assertThat(verdict.reason()).as("%s", verdict).isEqualTo(Reason.UNJUDGED);
         cluster.await(() -> !isTried());
     }
 
     @Test
-    void theEndOfTheConductorEndsTheTrial() {
-        conduct(conductor);
+    void theEndOfTheCoordinatorEndsTheTrial() {
+        startTrial(coordinator);
         cluster.await(this::isTried);
-        cluster.stop(conductor);
+        cluster.stop(coordinator);
         cluster.await(() -> !isTried());
     }
 
-    private CoordinatedTrial conduct(NodeId through) {
+    private CoordinatedTrial startTrial(NodeId through) {
         RaftNode node = cluster.node(through);
         Bytes values = Bytes.wrap(CommandCodec.encode(VirtualCluster.write("greeting", "new", null)));
         FeedFrame.About about = new FeedFrame.About(List.of("greeting"), "ann", through.toString(), 10_000, 0, "");
-        return node.conduct(
+        return node.startTrial(
                 new CoordinatedTrial.Values(about, node.state().revision(), values, List.of(), false, () -> false, progress -> {
                 }));
     }

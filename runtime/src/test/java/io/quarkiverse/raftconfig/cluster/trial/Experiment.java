@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
-/** One trial of a value, as its conductor carries it out. */
+/** One trial of a value, as its coordinator carries it out. */
 final class Experiment {
     final World world;
     final Nature nature;
@@ -81,7 +81,7 @@ final class Experiment {
     boolean isOver() {
         if (endedAtMillis == Long.MAX_VALUE && (!node.isUp || node.process != process)) {
             endedAtMillis = world.now();
-            world.count("conductors lost");
+            world.count("coordinators lost");
         }
         return endedAtMillis != Long.MAX_VALUE;
     }

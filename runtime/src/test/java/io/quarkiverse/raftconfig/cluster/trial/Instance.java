@@ -151,9 +151,9 @@ final class Instance {
     }
 
     /** In the order in which a node is asked: the leader last. */
-    private SortedMap<Long, Instance> below(boolean isConductor) {
+    private SortedMap<Long, Instance> below(boolean isCoordinator) {
         SortedMap<Long, Instance> below = new TreeMap<>(followers);
-        if (isConductor) {
+        if (isCoordinator) {
             for (Instance member : world.members) {
                 if (member != this && member.isUp) {
                     long rank = member == world.leader ? 2 : 1;
@@ -164,9 +164,9 @@ final class Instance {
         return below;
     }
 
-    /** A sign from above, or from the conductor on this node. */
-    FeedFrame.Tried onTry(FeedFrame.Try frame, boolean isConductor) {
-        SortedMap<Long, Instance> below = below(isConductor);
+    /** A sign from above, or from the coordinator on this node. */
+    FeedFrame.Tried onTry(FeedFrame.Try frame, boolean isCoordinator) {
+        SortedMap<Long, Instance> below = below(isCoordinator);
         TrialParticipant.Reaction reaction = participant.onTry(world.now(), frame, new ArrayList<>(below.keySet()));
         if (frame.step() == FeedFrame.Step.CALL) {
             sampleHealth();

@@ -235,11 +235,11 @@ class TrialCoordinatorTest {
     }
 
     @Test
-    void aConductorThatWasPausedGivesUp() {
+    void aCoordinatorThatWasPausedGivesUp() {
         // given a trial in its first step
         play(coordinator, CALL_MILLIS, all(3, SHOP, Vote.FINE));
 
-        // when its conductor was paused for so long that the instances use stored values again, then it knows nothing
+        // when its coordinator was paused for so long that the instances use stored values again, then it knows nothing
         now += 6_000;
         play(coordinator, 0, one(Vote.FINE));
         assertThat(reason(coordinator)).isEqualTo(Reason.LOST);

@@ -27,7 +27,7 @@ class TrialsTest {
         System.out.println(count + " seeds: " + counts);
         assertThat(counts).containsKeys("written", "OBJECTED", "LOST", "BUSY", "UNJUDGED", "NOBODY", "overtaken",
                 "overtaken at the end",
-                "taken back", "no leader", "conductors lost", "crashes", "pauses", "new leaders");
+                "taken back", "no leader", "coordinators lost", "crashes", "pauses", "new leaders");
     }
 
     /** Each seed has a calm or a rough world, small or with many followers. */

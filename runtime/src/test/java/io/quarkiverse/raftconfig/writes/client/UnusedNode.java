@@ -104,7 +104,7 @@ abstract class UnusedNode implements MemberNode {
     }
 
     @Override
-    public CoordinatedTrial conduct(CoordinatedTrial.Values values) {
+    public CoordinatedTrial startTrial(CoordinatedTrial.Values values) {
         throw new UnsupportedOperationException();
     }
 

@@ -47,8 +47,8 @@ class TrialIT {
     @BeforeEach
     void open() throws IOException {
         shop.start();
-        Api.write(conductor(), ADDRESS, service.good());
-        Api.write(conductor(), TIMEOUT, PATIENT);
+        Api.write(coordinator(), ADDRESS, service.good());
+        Api.write(coordinator(), TIMEOUT, PATIENT);
         for (Replica other : List.of(followers.make(FOLLOWER + 1), followers.make(FOLLOWER + 2))) {
             other.useApp(followers.withNumberAsBanner());
             other.start();
@@ -58,7 +58,7 @@ class TrialIT {
         customers = new Customers(all);
         customers.awaitAllPay();
         customers.failed();
-        revision = Api.revision(conductor());
+        revision = Api.revision(coordinator());
     }
 
     @AfterEach
@@ -71,7 +71,7 @@ class TrialIT {
         service.close();
     }
 
-    private Replica conductor() {
+    private Replica coordinator() {
         return shop.replicas().get(0);
     }
 
@@ -85,7 +85,7 @@ class TrialIT {
 
         // and when payments hang
         assertOnlyTriersAreHarmed(
-                Api.tryOut(conductor(), Map.of(ADDRESS, service.silent(), TIMEOUT, "1h"), Duration.ofMinutes(1)), 422,
+                Api.tryOut(coordinator(), Map.of(ADDRESS, service.silent(), TIMEOUT, "1h"), Duration.ofMinutes(1)), 422,
                 "HTTP requests");
 
         // and when the value ends the process, which does not use it any more after its restart
@@ -98,9 +98,9 @@ class TrialIT {
         awaitOldValues();
 
         // when all can pay at the new address, then it is written, and no payment fails
-        Reply good = Api.tryOut(conductor(), Map.of(ADDRESS, service.otherGood()), Duration.ofSeconds(10));
+        Reply good = Api.tryOut(coordinator(), Map.of(ADDRESS, service.otherGood()), Duration.ofSeconds(10));
         assertThat(good.status()).as(good.body()).isEqualTo(200);
-        assertThat(Api.readLinearizable(conductor(), ADDRESS)).isEqualTo(service.otherGood());
+        assertThat(Api.readLinearizable(coordinator(), ADDRESS)).isEqualTo(service.otherGood());
         customers.awaitAllPay();
         assertThat(customers.failed()).isEmpty();
     }
@@ -129,13 +129,13 @@ class TrialIT {
                 assertThat(replica.get("/shop/config/payment.receipt-bytes-max").status()).isEqualTo(404);
             }
         });
-        assertThat(Api.revision(conductor())).isEqualTo(revision);
+        assertThat(Api.revision(coordinator())).isEqualTo(revision);
         service.hangUp();
         customers.awaitAllPay();
         return customers.failed();
     }
 
     private Reply tryOut(Map<String, String> values) {
-        return Api.tryOut(conductor(), values);
+        return Api.tryOut(coordinator(), values);
     }
 }

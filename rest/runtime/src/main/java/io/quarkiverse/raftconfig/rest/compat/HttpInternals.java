@@ -10,7 +10,10 @@ import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.impl.RoutingContextInternal;
 
-/** Runs on the event loop of the request. */
+/**
+ * The calls of Vert.x and Netty internals that the HTTP API needs because no public method exists. Runs on the event loop of
+ * the request.
+ */
 public final class HttpInternals {
     private static final long CANCEL = 8; // RFC 9113 §7
 

@@ -95,7 +95,7 @@ public final class FollowerNode implements Node {
     private volatile @Nullable FeedStatus feedStatus;
     private volatile boolean stopping;
 
-    /** The ports of a follower. It closes lanes and transport when it is stopped. */
+    /** The ports of a follower. It closes executors and transport when it is stopped. */
     public record Ports(NodeEventLoop loop, NodeExecutors executors, FeedTransport transport, Keeper keeper,
             WorkTimeMetrics times) {
     }
@@ -108,7 +108,7 @@ public final class FollowerNode implements Node {
         default void changed(FeedStatus now) {
         }
 
-        /** The last call. The lanes still accept tasks. */
+        /** The last call. The executors still accept tasks. */
         default void stop(FeedStatus last) {
         }
     }

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
-/** A trial that this member conducts. Thread-safe. */
+/** A running trial that this member coordinates. It carries out what {@link TrialCoordinator} decides. Thread-safe. */
 public final class CoordinatedTrial {
     private final NodeEventLoop loop;
     private final ParticipantHost participant;

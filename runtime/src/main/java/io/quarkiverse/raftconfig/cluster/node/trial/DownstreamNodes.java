@@ -18,7 +18,10 @@ import io.quarkiverse.raftconfig.cluster.follow.FeedFrameCodec;
 import io.quarkiverse.raftconfig.cluster.trial.TrialParticipant;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
-/** The nodes below a member that conducts a trial: its followers, then the other members, and the leader last. Thread-safe. */
+/**
+ * The nodes to which a member sends the steps of its trial, in order: its followers, the other members, and the leader last.
+ * Thread-safe.
+ */
 public final class DownstreamNodes implements TrialParticipant.Below {
     /** More links than a node ever has to followers. */
     private static final long FIRST_MEMBER = 1L << 48;

@@ -15,8 +15,8 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
- * What people can learn about trials from this node. It logs those that it conducts, and those whose values its application
- * uses: if requests fail meanwhile, the log has the reason. Trials that a node of an earlier version conducts are not logged.
+ * Logs the trials that this node coordinates, and those whose values its application uses: if requests fail meanwhile, the log
+ * has the reason. Trials that a node of an earlier version coordinates are not logged.
  * <p>
  * It also remembers why the trials of proposals have failed, and which revisions were tried. Not thread-safe.
  */

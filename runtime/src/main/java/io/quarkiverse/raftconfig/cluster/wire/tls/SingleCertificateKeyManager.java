@@ -11,7 +11,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 
 import org.jspecify.annotations.Nullable;
 
-/** Presents the same certificate to every peer, whatever authorities it accepts. */
+/** A key manager that presents the same certificate to every peer, whichever authorities the peer accepts. */
 final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
     private static final String ALIAS = "node";
 

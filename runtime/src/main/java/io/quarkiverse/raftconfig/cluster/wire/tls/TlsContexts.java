@@ -36,8 +36,8 @@ import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.spi.tls.SslContextFactory;
 
 /**
- * TLS 1.3 between peers, with a certificate at both ends. All connections share its contexts, so that a dial costs only its
- * handshake. From any thread.
+ * The contexts for mutual TLS 1.3 between peers. All connections share them, so that a dial costs only its handshake.
+ * Thread-safe.
  */
 public final class TlsContexts {
     /** The first byte of a TLS connection. HTTP never begins with it. */

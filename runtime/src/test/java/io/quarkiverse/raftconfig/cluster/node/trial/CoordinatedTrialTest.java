@@ -65,7 +65,7 @@ class CoordinatedTrialTest {
         assertThat(member.failure()).isNull();
     }
 
-    /** The only one of its cluster. It conducts the trial of a proposal. */
+    /** The only one of its cluster. It coordinates the trial of a proposal. */
     private static final class Member {
         final OneThread loop = new OneThread();
         final ParticipantHost participant = new ParticipantHost("a", 1, loop);
